@@ -130,6 +130,13 @@ describe.each(['grpc', 'kafka'] as const)('console of a locked cluster over %s',
     expect((await root.get('/api/audit')).json).toMatchObject({ data: [deletion, { user: 'root' }, { user: 'ann' }] });
   });
 
+  test("without a login of its own, the console calls Connect with the viewer's", async () => {
+    const own = { bootstrap: cluster.local.bootstrap, tls: cluster.tls('admin'), logger };
+    await using other = await startWorker({ client: own, groupId: 'other', listen: '127.0.0.1:0', plugins: [] });
+    const { as } = await open({ connect: new Map([['w', { url: other.url }]]) });
+    expect(await (await as('viewer')).get('/api/connect/w/connectors')).toMatchObject({ status: 200, json: [] });
+  });
+
   test("the console's own logins give a viewer no rights at Connect or the registry", async () => {
     const connect = new Map([['w', { url: worker.url, login: { user: 'console', password: 'of-the-worker' } }]]);
     const { as } = await open({ connect, registry: { url: registry.url, login: loginOf('root') } });

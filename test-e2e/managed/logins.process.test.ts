@@ -198,7 +198,7 @@ test('managed logins: a worker of Connect and its KafkaSource run with IAM', asy
   const url = await serve('connect', 'worker', '--allow-cloud-credentials', '--secret-dir', kafka.directory);
   const response = await fetch(`${url}/connectors/copy/config`, {
     method: 'PUT',
-    headers: { 'content-type': 'application/json' },
+    headers: { authorization: `Bearer ${identities.token('ann')}`, 'content-type': 'application/json' },
     body: JSON.stringify({
       ...settingsWith(IAM),
       'sasl.jaas.config': `\${file:${fileWith(IAM)}:sasl.jaas.config}`,

@@ -72,15 +72,10 @@ test('revocation: a cluster file deletes, after asking, only the users that it h
   const apply = (name: string, users: readonly object[], ...flags: string[]) => {
     const file = path.join(cluster.directory, name);
     writeFileSync(file, JSON.stringify(users.length === 0 ? {} : { users }));
-    return moldau([
-      '--command-config',
-      config,
-      '-b',
-      cluster.local.bootstrap.join(),
-      'cluster',
-      'apply',
-      file,
-      ...flags], { env: { PASSWORD: password } });
+    return moldau(
+      ['--command-config', config, '-b', cluster.local.bootstrap.join(), 'cluster', 'apply', file, ...flags],
+      { env: { PASSWORD: password } },
+    );
   };
   const user = (name: string) => ({
     name,

@@ -18,6 +18,8 @@ connect:
     {{- range list "configs" "offsets" "status" }}
     moldau-connect-{{ . }}: [read, write, describe-configs]
     {{- end }}
+    # The workers encrypt passwords from a level of metadata.version on.
+    cluster: [describe]
     "group:moldau-connect": [read]
     # The groups of sinks. A reset of the offsets deletes one.
     "group:connect-*": [read, delete]

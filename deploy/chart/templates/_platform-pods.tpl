@@ -104,6 +104,11 @@ spec:
             - { name: MOLDAU_OIDC_SECRET, valueFrom: { secretKeyRef: { name: {{ quote .secret }}, key: clientSecret, optional: true } } }
             - { name: MOLDAU_OIDC_SESSION_KEY, valueFrom: { secretKeyRef: { name: {{ quote .secret }}, key: sessionKey } } }
             {{- end }}
+            {{- if and $isConnect $hasTls }}
+            {{- /* A secret of the operator's own may lack the key. The workers then accept only references to secrets. */}}
+            - name: MOLDAU_CONNECT_SECRET_KEYS
+              valueFrom: { secretKeyRef: { name: {{ include "moldau.loginSecret" $ | quote }}, key: connect-keys, optional: {{ not (empty $.Values.loginSecret) }} } }
+            {{- end }}
             {{- if and $isConnect $hasTls $all.registry }}
             - { name: PASSWORD_CONVERTER, valueFrom: {{ include "moldau.password" (list $ "converter") }} }
             - { name: REGISTRY_LOGIN, value: "moldau-converter:$(PASSWORD_CONVERTER)" }

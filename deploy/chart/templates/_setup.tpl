@@ -76,7 +76,7 @@ initContainers:
   - name: passwords
     {{- include "moldau.container" . | nindent 4 }}
     command: [node, /etc/moldau/chart/make-passwords.mts, /etc/moldau/api/token, {{ quote .Release.Namespace }}, {{ include "moldau.loginSecret" . | quote }}]
-    args: {{ include "moldau.logins" . | fromYaml | keys | sortAlpha | toJson }}
+    args: {{ append (include "moldau.logins" . | fromYaml | keys) "connect-keys" | sortAlpha | toJson }}
     resources: { requests: { cpu: 10m, memory: 128Mi }, limits: { memory: 512Mi } }
     env: [{ name: API_CA, value: /etc/moldau/api/ca.crt }]
     volumeMounts:

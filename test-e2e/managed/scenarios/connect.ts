@@ -8,6 +8,9 @@ import { moldau } from '../../support/command.ts';
 import { MSK } from '../bed/restrictions.ts';
 import { done, type Site, soon } from './site.ts';
 
+/** The login of the workers' own user. */
+const LOGIN = { authorization: `Basic ${btoa('ops:secret-of-ops')}` };
+
 export async function runConnect(site: Site): Promise<void> {
   const folder = site.newFolder();
   const [input, output] = [path.join(folder, 'in.txt'), path.join(folder, 'out.txt')];
@@ -17,7 +20,7 @@ export async function runConnect(site: Site): Promise<void> {
     await using worker = await start(site.clientOptions, [folder]);
     await put(worker, 'in', source);
     if (!site.offers('EndTxn')) {
-      const status = async () => (await fetch(`${worker.url}/connectors/in/status`)).text();
+      const status = async () => (await fetch(`${worker.url}/connectors/in/status`, { headers: LOGIN })).text();
       await soon(status).toMatch(/FAILED.*set exactly\.once\.support=disabled/);
       await put(worker, 'in', { ...source, 'exactly.once.support': 'disabled' });
     }
@@ -73,12 +76,17 @@ function start(client: NodeClientOptions, directories: readonly string[]): Promi
     directories,
     plugins: [CONNECTORS_ENTRY_FILE],
     listen: '127.0.0.1:0',
+    users: { ops: 'secret-of-ops' },
     logLevel: 'warn',
   });
 }
 
 async function put(worker: ConnectWorker, name: string, config: object): Promise<void> {
-  const request = { method: 'PUT', headers: { 'content-type': 'application/json' }, body: JSON.stringify(config) };
+  const request = {
+    method: 'PUT',
+    headers: { ...LOGIN, 'content-type': 'application/json' },
+    body: JSON.stringify(config),
+  };
   const response = await fetch(`${worker.url}/connectors/${name}/config`, request);
   expect(response.ok, await response.text()).toBe(true);
 }

@@ -82,7 +82,9 @@ describe('revocation of users', () => {
 
   test('the same password again writes nothing', () => {
     const upsertions = [set('sha-256', { saltedAsStored: OLD }), set('sha-512', { saltedAsStored: OLD })];
-    expect(alterScramCredentials(withAnn(), AlterScramCredentialsRequest.create({ upsertions }), hashes).records).toEqual([]);
+    expect(
+      alterScramCredentials(withAnn(), AlterScramCredentialsRequest.create({ upsertions }), hashes).records,
+    ).toEqual([]);
   });
 
   test('denials stay, and a resource that would be open to all gets a placeholder', () => {
@@ -107,7 +109,11 @@ describe('revocation of users', () => {
   test('a deletion that a mirror copies ends the same', () => {
     const image = withAnn();
     const ask = (credentials: ReturnType<typeof credentialsOf>, fingerprints: readonly string[]) =>
-      importUsers(image, { users: [{ user: 'ann', credentials, fingerprints }], validateOnly: false, needsPlaceholders: false }, hashes);
+      importUsers(
+        image,
+        { users: [{ user: 'ann', credentials, fingerprints }], validateOnly: false, needsPlaceholders: false },
+        hashes,
+      );
     const same = ask(
       credentialsOf(image, 'ann').map((each) => ({ ...each, declaredBy: 'elsewhere' })),
       [],

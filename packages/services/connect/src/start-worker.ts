@@ -14,9 +14,11 @@ import { ConfigStore } from './storage/config-store.ts';
 import { taskKey } from './storage/connector-record.ts';
 import { OffsetStore } from './storage/offset-store.ts';
 import { StatusStore } from './storage/status-store.ts';
+import { StoredSecrets } from './storage/stored-secrets.ts';
 import { prepareTopics, workerTopics } from './storage/topics.ts';
 import { connectorReports } from './tasks/connector-reports.ts';
 import { LocalTasks } from './tasks/local-tasks.ts';
+import { secretsIn } from './worker/hidden-settings.ts';
 import { LogLevels, levelLogger, ROOT_LOGGER } from './worker/loggers.ts';
 import { loadPlugins } from './worker/plugins.ts';
 import type { ConnectWorker, WorkerOptions } from './worker/worker-options.ts';
@@ -25,6 +27,8 @@ import { type WorkerSettings, workerSettings } from './worker/worker-settings.ts
 
 /** Time for the last write of states. Nobody counts those of a worker that has left. */
 const LAST_SYNC_MS_MAX = 1_000;
+/** Interval at which the leader looks for passwords to encrypt. The level of the cluster may rise at any time. */
+const SEALING_MS = 30_000;
 
 /**
  * Starts a worker. Resolves when it has joined its group and serves the REST API.
@@ -80,11 +84,17 @@ class Worker implements ConnectWorker {
   #review: NodeJS.Immediate | undefined;
 
   constructor(basics: Basics) {
-    const { settings, levels, logger, client, server } = basics;
+    const { settings, plugins, levels, logger, client, server } = basics;
     const { groupId, sessionTimeoutMs } = settings;
     const topics = workerTopics(groupId);
     const identity = { worker: randomUUID(), address: server.address };
-    const configs = new ConfigStore({ client, logger, topic: topics.configs }, () => this.#reviewSoon());
+    const secrets = new StoredSecrets({
+      client,
+      hasLevels: !settings.client.bootstrap.some((address) => address.startsWith('kafka://')),
+      secretKeys: settings.secretKeys,
+      secretsIn: (config) => secretsIn(plugins, config),
+    });
+    const configs = new ConfigStore({ client, logger, topic: topics.configs }, secrets, () => this.#reviewSoon());
     const offsets = new OffsetStore({ client, logger, topic: topics.offsets });
     const statuses = new StatusStore(
       { client, logger, topic: topics.status },
@@ -139,6 +149,7 @@ class Worker implements ConnectWorker {
     await Promise.race([membership.join(), this.closed]);
     this.#keep(membership.watch(signal));
     this.#keep(statuses.publish(signal));
+    this.#keep(this.#sealSecrets(signal));
     const reports = () => connectorReports(parts, this.#tasks.all);
     parts.client.reporter({ kind: 'connector', owner: parts.settings.groupId, reports });
     server.serve([
@@ -171,6 +182,19 @@ class Worker implements ConnectWorker {
     await Promise.race([synced, sleep(LAST_SYNC_MS_MAX, undefined, { ref: false })]);
     await membership.leave();
     await client.close({ drain: false });
+  }
+
+  /** Only the leader does this, so that workers with different first keys do not undo each other's work. */
+  async #sealSecrets(signal: AbortSignal): Promise<void> {
+    const { configs, membership, logger } = this.#parts;
+    for (;;) {
+      if (membership.isLeader) {
+        await configs.sealOutdated().catch((err: unknown) => {
+          if (!signal.aborted) logger.warn('connect.secrets_not_encrypted', { err });
+        });
+      }
+      await sleep(SEALING_MS, undefined, { signal });
+    }
   }
 
   /** Changes that arrive together lead to one review. */

@@ -4,6 +4,7 @@ import { pinoLogger, sharedExposition } from '@moldau/host';
 import {
   Callers,
   type HttpEnv,
+  hasOwnLogin,
   jsonResponse,
   type ListenOptions,
   type PasswordMechanism,
@@ -70,8 +71,4 @@ export async function startGateway(options: GatewayOptions): Promise<Gateway> {
     await callers.close();
     throw error;
   }
-}
-
-function hasOwnLogin({ sasl, tls }: NodeClientOptions): boolean {
-  return sasl !== undefined || (typeof tls === 'object' && (tls.cert ?? tls.pfx) !== undefined);
 }

@@ -69,7 +69,10 @@ export class LoginWorld extends BrokerWorld {
   async setPassword(user: string, password: string, mechanism: HashName): Promise<void> {
     const salting = { salt: utf8Encode(`saltof${user}`), iterations: ITERATIONS };
     const keys = await this.#keys(mechanism, password, salting);
-    await this.commit({ kind: 'scramCredential', value: { user, mechanism, ...salting, ...keys, declaredBy: undefined } });
+    await this.commit({
+      kind: 'scramCredential',
+      value: { user, mechanism, ...salting, ...keys, declaredBy: undefined },
+    });
   }
 
   /** Logs in over the Kafka protocol. Default: as ann with PLAIN, on a new connection. */

@@ -35,7 +35,7 @@ const ENV_OF_OTHERS: ReadonlySet<string> = new Set([
   'MOLDAU_COMMAND_CONFIG',
   'MOLDAU_CONFIG_DIR',
   ...['URL', 'USER', 'PASSWORD', 'TOKEN', 'CA', 'ENCODER_SECRET'].map((name) => `MOLDAU_REGISTRY_${name}`),
-  ...['URL', 'USER', 'PASSWORD', 'CA'].map((name) => `MOLDAU_CONNECT_${name}`),
+  ...['URL', 'USER', 'PASSWORD', 'CA', 'SECRET_KEYS'].map((name) => `MOLDAU_CONNECT_${name}`),
 ]);
 
 /** Kubernetes gives each container these variables for each service of its namespace, such as one that is called `moldau`. */

@@ -1,5 +1,6 @@
 /** The routes below /connectors, except offsets. Each one first reads the topics to their ends. */
 import { isDeepStrictEqual } from 'node:util';
+import { hasOwnLogin } from '@moldau/http';
 import type { RawConfig } from '../sdk/config.ts';
 import {
   type ConnectorRecord,
@@ -11,17 +12,21 @@ import {
   withState,
 } from '../storage/connector-record.ts';
 import { startingState } from '../tasks/local-tasks.ts';
+import { hiddenConfig } from '../worker/hidden-settings.ts';
 import { storedWarnings } from '../worker/setting-warnings.ts';
-import { findConnector, validateChange } from '../worker/validation.ts';
+import { findConnector } from '../worker/validation.ts';
 import type { WorkerParts } from '../worker/worker-parts.ts';
+import { validateRequest } from './config-requests.ts';
 import { configIn, fieldsOf, isTrue, type Reply, RestError, type RestRequest, type Route } from './route.ts';
 
 /** The claims and shares of all tasks must fit into one record of the group's coordinator. */
 const GROUP_TASKS_MAX = 2_000;
+const STORED_PLAIN =
+  'It is stored in plain text. Workers encrypt it when they have a secret key, and metadata.version is 19.';
 const STATES: readonly TargetState[] = ['RUNNING', 'PAUSED', 'STOPPED'];
 
 export function connectorRoutes(parts: WorkerParts): Route[] {
-  const { configs, statuses } = parts;
+  const { configs, plugins, statuses } = parts;
   const read = (show: (record: ConnectorRecord, request: RestRequest) => unknown) => async (request: RestRequest) => {
     await catchUp(parts);
     return { body: await show(requireConnector(request.name, configs.get(request.name)), request) };
@@ -33,9 +38,9 @@ export function connectorRoutes(parts: WorkerParts): Route[] {
   return [
     ['GET', '/connectors', (request) => list(parts, request)],
     ['POST', '/connectors', (request) => create(parts, request)],
-    ['GET', '/connectors/:name', read((record, { name }) => infoOf(name, record))],
+    ['GET', '/connectors/:name', read((record, { name }) => infoOf(parts, name, record))],
     ['DELETE', '/connectors/:name', ({ name }) => remove(parts, name)],
-    ['GET', '/connectors/:name/config', read(({ config }) => config)],
+    ['GET', '/connectors/:name/config', read(({ config }) => hiddenConfig(plugins, config))],
     ['PUT', '/connectors/:name/config', (request) => put(parts, request)],
     ['PATCH', '/connectors/:name/config', (request) => patch(parts, request)],
     ['GET', '/connectors/:name/status', read((record, { name }) => statusOf(parts, name, record))],
@@ -46,7 +51,10 @@ export function connectorRoutes(parts: WorkerParts): Route[] {
     [
       'GET',
       '/connectors/:name/tasks',
-      read((record, { name }) => infoOf(name, record).tasks.map((id) => ({ id, config: record.config }))),
+      read((record, { name }) => {
+        const { tasks, config } = infoOf(parts, name, record);
+        return tasks.map((id) => ({ id, config }));
+      }),
     ],
     [
       'GET',
@@ -92,7 +100,7 @@ async function list(parts: WorkerParts, { query }: RestRequest): Promise<Reply> 
   if (expand.length === 0) return { body: names };
   const expanded = async (name: string, record: ConnectorRecord): Promise<object> => ({
     ...(expand.includes('status') && { status: await statusOf(parts, name, record) }),
-    ...(expand.includes('info') && { info: infoOf(name, record) }),
+    ...(expand.includes('info') && { info: infoOf(parts, name, record) }),
   });
   const entries = await Promise.all(names.map(async (name) => [name, await expanded(name, parts.configs.get(name))]));
   return { body: Object.fromEntries(entries) };
@@ -119,7 +127,7 @@ function put(parts: WorkerParts, { name, body }: RestRequest): Promise<Reply> {
 function patch(parts: WorkerParts, { name, body }: RestRequest): Promise<Reply> {
   return configure(parts, name, 'RUNNING', (current) => {
     const merged = new Map([
-      ...Object.entries(requireConnector(name, current).config),
+      ...Object.entries(hiddenConfig(parts.plugins, requireConnector(name, current).config)),
       ...fieldsOf(body, 'The configuration'),
     ]);
     return configIn(Object.fromEntries([...merged].filter(([, value]) => value !== null)));
@@ -133,15 +141,12 @@ async function configure(
   firstState: TargetState,
   configFrom: (current: ConnectorRecord) => RawConfig,
 ): Promise<Reply> {
-  const { configs, settings, plugins } = parts;
+  const { configs } = parts;
   const { before, after } = await configs.update(name, async (current) => {
     const config = { name, ...configFrom(current) };
     if (config.name !== name || name !== name.trim())
       throw new RestError(400, 'The name in the configuration must be that of the connector, without outer blanks');
-    const { plan, problems } = await validateChange(
-      { stored: current.config, wanted: config },
-      { ...settings, plugins },
-    );
+    const { plan, problems } = await validateRequest(parts, { stored: current.config, given: config });
     if (plan === undefined) {
       const lines = Object.entries(problems).map(([setting, problem]) => `${setting}: ${problem}`);
       const title = `Connector configuration is invalid and contains the following ${lines.length} error(s):`;
@@ -153,7 +158,7 @@ async function configure(
     if (current.state === 'DELETED') return withNewTasks(current, { ...plan, state: firstState });
     return isDeepStrictEqual({ ...current, ...plan }, current) ? current : withNewTasks(current, plan);
   });
-  const body = infoOf(name, after);
+  const body = infoOf(parts, name, after);
   return before.state === 'DELETED'
     ? { status: 201, body, location: `/connectors/${encodeURIComponent(name)}` }
     : { body };
@@ -189,16 +194,21 @@ function taskIn({ name, task }: RestRequest, record: ConnectorRecord): number {
   return found;
 }
 
-function infoOf(name: string, record: ConnectorRecord) {
+function infoOf({ plugins }: WorkerParts, name: string, record: ConnectorRecord) {
   const tasks = taskNumbers(record).map((task) => ({ connector: name, task }));
-  return { name, config: record.config, tasks, type: record.type };
+  return { name, config: hiddenConfig(plugins, record.config), tasks, type: record.type };
 }
 
 async function statusOf(parts: WorkerParts, name: string, record: ConnectorRecord) {
   const { membership, plugins, settings } = parts;
   const tasks = tasksOf(parts, name, record);
   const version = findConnector(plugins, record.config)?.version;
-  const warnings = await storedWarnings(record.config, { ...settings, plugins });
+  const plain = hasOwnLogin(settings.client) ? parts.configs.plainSecrets(name) : [];
+  const lines = [
+    ...((await storedWarnings(record.config, { ...settings, plugins })) ?? []),
+    ...(version === undefined ? [] : plain.map((setting) => `${setting}: ${STORED_PLAIN}`)),
+  ];
+  const warnings = lines.length > 0 ? lines : undefined;
   const connector = { state: record.state, worker_id: membership.leader, version, warnings };
   return { name, connector, tasks, type: record.type };
 }

@@ -1,11 +1,13 @@
 /** The routes below /connector-plugins, from which user interfaces build their forms. */
+import { HIDDEN } from '@moldau/http';
 import { type ConfigField, type ConfigSchema, field, type RawConfig } from '../sdk/config.ts';
 import { findPlugin, type Plugin } from '../sdk/plugin.ts';
+import { hiddenConfig } from '../worker/hidden-settings.ts';
 import { PLUGIN_TYPES } from '../worker/plugins.ts';
-import { HIDDEN } from '../worker/secrets.ts';
 import { warningLines } from '../worker/setting-warnings.ts';
-import { findConnector, validateChange } from '../worker/validation.ts';
+import { findConnector } from '../worker/validation.ts';
 import type { WorkerParts } from '../worker/worker-parts.ts';
+import { validateRequest } from './config-requests.ts';
 import { configIn, isTrue, type Reply, RestError, type RestRequest, type Route } from './route.ts';
 
 const UNDEFINED_FIELD = field.string({ doc: '', default: '', importance: 'low' });
@@ -39,17 +41,17 @@ async function validation(parts: WorkerParts, { name, body }: RestRequest): Prom
   const config: RawConfig = { 'connector.class': plugin.name, ...configIn(body) };
   if (findConnector(parts.plugins, config) !== plugin)
     throw new RestError(400, `The path and connector.class must name the same connector, not ${name}`);
-  const change = { stored: parts.configs.get(config['name'] ?? '').config, wanted: config };
-  const { fields, problems, warnings, unresolved } = await validateChange(change, {
-    ...parts.settings,
-    plugins: parts.plugins,
-  });
+  // What is stored decides about hidden secrets.
+  await parts.configs.log.readToEnd();
+  const change = { stored: parts.configs.get(config['name'] ?? '').config, given: config };
+  const { fields, problems, warnings, unresolved, unchangedSecrets } = await validateRequest(parts, change);
+  const shown = hiddenConfig(parts.plugins, unresolved);
   // Clients take a setting that is not listed for unknown. One without bearing is not.
   const known = Object.keys(config).filter((setting) => !Object.hasOwn(warnings, setting));
   const others = new Set([...Object.keys(problems), ...known].filter((setting) => !Object.hasOwn(fields, setting)));
   const all = { ...fields, ...Object.fromEntries([...others].map((setting) => [setting, UNDEFINED_FIELD])) };
   const configs = definitions(all).map((definition) => {
-    const given = unresolved[definition.name];
+    const given = shown[definition.name];
     const isHidden = given !== undefined && (definition.type === 'PASSWORD' || others.has(definition.name));
     const problem = problems[definition.name];
     const value = {
@@ -69,6 +71,7 @@ async function validation(parts: WorkerParts, { name, body }: RestRequest): Prom
       groups,
       configs,
       warnings: warningLines(warnings),
+      unchanged_secrets: unchangedSecrets.length > 0 ? unchangedSecrets : undefined,
     },
   };
 }

@@ -1,9 +1,10 @@
-import { JsonError, type Logger, parsePlainJson } from '@moldau/base';
+import { isLoopback, JsonError, type Logger, parsePlainJson } from '@moldau/base';
 import { MoldauError } from '@moldau/client';
+import { parseListenAddress } from '@moldau/host/http';
 import { type HttpEnv, HttpError, type HttpServer, jsonResponse, mediaType, readText, serveHttp } from '@moldau/http';
 import { type Context, Hono } from 'hono';
 import type { WorkerSettings } from '../worker/worker-settings.ts';
-import { checkLogin } from './rest-login.ts';
+import { type RestLogins, restLogins } from './rest-login.ts';
 import { type Reply, RestError, type Route } from './route.ts';
 
 const BODY_BYTES_MAX = 1024 * 1024;
@@ -24,17 +25,32 @@ export class RestServer {
   url = '';
   readonly #settings: WorkerSettings;
   readonly #logger: Logger;
+  readonly #logins: RestLogins;
   #server: HttpServer | undefined;
   #routes: readonly Route[] | undefined;
 
   constructor(settings: WorkerSettings, logger: Logger) {
     this.#settings = settings;
     this.#logger = logger;
+    this.#logins = restLogins(settings, logger);
   }
 
   /** @throws ListenError, MoldauError INVALID_ARGUMENT */
   async listen(): Promise<void> {
-    const { listen, tls, users } = this.#settings;
+    const { listen, tls, insecure } = this.#settings;
+    const isExposed = !isLoopback(parseListenAddress(listen)?.host ?? '') && !insecure;
+    // Connectors must run also where only certificates log in. Each request then gets the reason.
+    const hasLogins = await this.#logins.areRequired().catch((err: unknown) => {
+      if (isExposed) throw err;
+      this.#logger.debug('connect.logins_unknown', { err });
+      return false;
+    });
+    if (isExposed && !(tls && hasLogins)) {
+      const message =
+        `other machines can reach ${listen}, so the REST API needs TLS and users, its own or those of the cluster. ` +
+        'Set both, listen on 127.0.0.1, or make the worker insecure on a network where everyone may have full access';
+      throw new MoldauError('INVALID_ARGUMENT', message);
+    }
     const app = new Hono<HttpEnv>().all('*', (c) =>
       this.#handle(c).then(responseOf, (error: unknown) => Promise.reject(this.#rejection(error))),
     );
@@ -42,9 +58,8 @@ export class RestServer {
       app,
       listen,
       tls,
-      hasLogins: users !== undefined,
-      // The settings of the worker have rejected an open address already, unless the worker is insecure.
-      insecure: true,
+      hasLogins,
+      insecure,
       realm: 'moldau connect',
       logger: this.#logger,
       bodyBytesMax: BODY_BYTES_MAX,
@@ -63,16 +78,14 @@ export class RestServer {
 
   async close(): Promise<void> {
     await this.#server?.close({ graceMs: 0 });
+    await this.#logins.close();
   }
 
   async #handle(c: Context<HttpEnv>): Promise<Reply> {
-    const { tls, users, metricsUser } = this.#settings;
+    const { tls } = this.#settings;
     const { path } = c.req;
     // Probes have no login.
-    if (users !== undefined && path !== '/health') {
-      const user = checkLogin(c.req.header('authorization'), users);
-      if (user === metricsUser && path !== '/metrics') throw new RestError(403, 'This user may only read /metrics');
-    }
+    const user = path === '/health' ? undefined : await this.#logins.admit(c);
     if (this.#routes === undefined) {
       if (path === '/health') return { status: 503, body: STARTING };
       throw new RestError(503, STARTING.message);
@@ -88,7 +101,7 @@ export class RestServer {
     const at = (parameter: string): string => segments[segmentsOf(pattern).indexOf(parameter)] ?? '';
     const query = new URL(c.req.url).searchParams;
     const reply = await handle({ name: at(':name'), task: at(':task'), query, body: await bodyOf(c) });
-    if (method !== 'GET') this.#logger.info('connect.request', { method, path, client: c.env.peer });
+    if (method !== 'GET') this.#logger.info('connect.request', { method, path, user, client: c.env.peer });
     if (reply.location === undefined) return reply;
     return { ...reply, location: `${tls ? 'https' : 'http'}://${c.req.header('host')}${reply.location}` };
   }

@@ -5,26 +5,39 @@
  */
 import { randomUUID } from 'node:crypto';
 import { MoldauError } from '@moldau/client';
+import type { RawConfig } from '../sdk/config.ts';
 import { type ConnectorRecord, NO_CONNECTOR, type TaskId, taskNumbers } from './connector-record.ts';
-import { type LogParts, TopicLog } from './topic-log.ts';
+import { isSealed } from './secret-cipher.ts';
+import type { StoredSecrets } from './stored-secrets.ts';
+import { type LogParts, logRecord, SEALED_FORMAT, TopicLog } from './topic-log.ts';
 
 /** One of the concurrent writers of a connector wins in each round. */
 const ATTEMPTS_MAX = 32;
 
+interface Entry {
+  readonly key: string;
+  /** With plain passwords. */
+  readonly record: ConnectorRecord;
+  /** Its configuration as the topic has it. */
+  readonly stored: RawConfig;
+}
+
 export class ConfigStore {
   readonly log: TopicLog<ConnectorRecord>;
   readonly #onChange: () => void;
-  readonly #current = new Map<string, { readonly key: string; readonly record: ConnectorRecord }>();
+  readonly #current = new Map<string, Entry>();
+  readonly #secrets: StoredSecrets;
   readonly #obsoleteKeys = new Set<string>();
   /** Whether the writes that this worker waits for have won, by key. */
   readonly #outcomes = new Map<string, boolean>();
 
-  constructor(parts: LogParts, onChange: () => void) {
+  constructor(parts: LogParts, secrets: StoredSecrets, onChange: () => void) {
     this.log = new TopicLog(parts, {
       apply: (key, record) => this.#apply(key, record),
       // The connectors stay: only a higher revision replaces one, and no tombstone does.
       reset: () => this.#obsoleteKeys.clear(),
     });
+    this.#secrets = secrets;
     this.#onChange = onChange;
   }
 
@@ -58,11 +71,33 @@ export class ConfigStore {
     throw new MoldauError('REBALANCE_IN_PROGRESS', `other requests keep changing the connector ${name}: try again`);
   }
 
+  /** Returns the settings of a connector whose secrets the topic has in plain text. */
+  plainSecrets(name: string): string[] {
+    return this.#secrets.plainIn(this.#stored(name));
+  }
+
+  /** Stores the connectors again whose secrets are plain or have an old key. No task restarts. @throws MoldauError */
+  async sealOutdated(): Promise<void> {
+    const isOutdated = (name: string): boolean => this.#secrets.isOutdated(name, this.#stored(name));
+    const names = this.names().filter(isOutdated);
+    if (names.length === 0 || !(await this.#secrets.maySeal())) return;
+    for (const name of names)
+      await this.update(name, (current) =>
+        isOutdated(name) ? { ...current, revision: current.revision + 1 } : current,
+      );
+  }
+
+  #stored(name: string): RawConfig {
+    return this.#current.get(name)?.stored ?? {};
+  }
+
   async #propose(name: string, record: ConnectorRecord): Promise<boolean> {
     const key = JSON.stringify(['connector', name, randomUUID()]);
+    const config = await this.#secrets.close(name, record.config, this.#stored(name));
+    const format = Object.values(config).some(isSealed) ? SEALED_FORMAT : undefined;
     this.#outcomes.set(key, false);
     try {
-      await this.log.writeEntries([[key, record]]);
+      await this.log.write(logRecord(key, { ...record, config }, format));
       await this.log.readToEnd();
       await this.log.writeEntries([...this.#obsoleteKeys].map((obsolete) => [obsolete, null]));
       return this.#outcomes.get(key) === true;
@@ -80,7 +115,8 @@ export class ConfigStore {
     else {
       if (current !== undefined) this.#obsoleteKeys.add(current.key);
       if (this.#outcomes.has(key)) this.#outcomes.set(key, true);
-      this.#current.set(name, { key, record });
+      const config = this.#secrets.open(name, record.config);
+      this.#current.set(name, { key, record: { ...record, config }, stored: record.config });
       this.#onChange();
     }
   }

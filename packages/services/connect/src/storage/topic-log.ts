@@ -8,15 +8,17 @@ import { TopicStore } from '@moldau/client/parts';
 
 const FORMAT_HEADER = 'moldau.connect.format';
 const FORMAT = '1';
+/** Like format 1, with sealed values. A worker that knows none would take them for the passwords. */
+export const SEALED_FORMAT = '2';
 /** Time for a read to the end, and for a write. It outlasts the election of a new leader. */
 const CALL_MS_MAX = 15_000;
 
 /** Returns a record of such a topic. A value of null deletes the key. */
-export function logRecord(key: string, value: object | null): ProducerRecord {
+export function logRecord(key: string, value: object | null, format: string = FORMAT): ProducerRecord {
   return {
     key: utf8Encode(key),
     value: value && utf8Encode(JSON.stringify(value)),
-    headers: { [FORMAT_HEADER]: FORMAT },
+    headers: { [FORMAT_HEADER]: format },
   };
 }
 
@@ -57,6 +59,10 @@ function applyRecord<V>(
 ): void {
   const format = headers.find(({ name }) => name === FORMAT_HEADER)?.value;
   if (!format || key === null) logger.warn('connect.foreign_record_skipped', { topic, offset: Number(offset) });
-  else if (utf8Decode(format) === FORMAT) apply(utf8Decode(key), value && JSON.parse(utf8Decode(value)));
-  else throw new Error(`the record at offset ${offset} of ${topic} has a format after ${FORMAT}: upgrade this worker`);
+  else if ([FORMAT, SEALED_FORMAT].includes(utf8Decode(format)))
+    apply(utf8Decode(key), value && JSON.parse(utf8Decode(value)));
+  else
+    throw new Error(
+      `the record at offset ${offset} of ${topic} has a format after ${SEALED_FORMAT}: upgrade this worker`,
+    );
 }

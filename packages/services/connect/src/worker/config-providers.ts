@@ -6,11 +6,13 @@ import { PLATFORM, type Platform } from '@moldau/host/platform';
 import { propertiesText } from '@moldau/settings';
 import { allowedPath } from '../sdk/allowed-path.ts';
 import type { ConfigProblems, RawConfig } from '../sdk/config.ts';
+import { isSealed } from '../storage/secret-cipher.ts';
 import type { ConfigProviders } from './worker-options.ts';
 
 const REFERENCE = /\$\{(env|file):([^${}]*)\}/g;
 /** A reference in Kafka's form `${PROVIDER:PATH:KEY}` to another provider. */
 const OTHER_REFERENCE = /\$\{(?!env:|file:)[\w-]+:[^${}:]*:[^${}]*\}/;
+const NO_KEY = 'No secret key of this worker decrypts it. Give all workers the same keys, or enter the value again.';
 const FILE_BYTES_MAX = 65_536;
 /** References to providers in one configuration. Each may read a file, and makes the configuration larger. */
 const REFERENCES_MAX = 100;
@@ -39,6 +41,7 @@ export async function resolveConfig(
     if (name === 'name' || name === 'connector.class') continue;
     const values: string[] = [];
     try {
+      if (isSealed(text)) throw new Unresolved(NO_KEY);
       for (const [, provider, what = ''] of text.matchAll(REFERENCE)) {
         if (++count > REFERENCES_MAX) throw new Unresolved(`At most ${REFERENCES_MAX} references are allowed.`);
         values.push(provider === 'env' ? fromEnv(what, providers.env) : await fromFile(what, platform, providers.file));

@@ -1,7 +1,7 @@
 import { unescape as unescapeFromUrl } from 'node:querystring';
 import type { ConfigSchema, RawConfig } from '../sdk/config.ts';
 
-export const HIDDEN = '[hidden]';
+const HIDDEN = '[hidden]';
 /** A trace is part of a record in the status topic. */
 const TRACE_LENGTH_MAX = 8_000;
 const CAUSES_MAX = 8;

@@ -22,12 +22,17 @@ export interface WorkerOptions {
   readonly listen?: string | undefined;
   /** Certificate with its chain, and key, of the REST API, as PEM. An address other than loopback needs them. */
   readonly tls?: ServerTls | undefined;
-  /** Passwords by user, for HTTP Basic authentication. An address other than loopback needs them. */
+  /** Passwords by user, for HTTP Basic authentication. Default: the logins and rights of the cluster apply. */
   readonly users?: Readonly<Record<string, string>> | undefined;
   /** One of `users`, who may only read `/metrics`. Default: none. */
   readonly metricsUser?: string | undefined;
-  /** Allows any address without `tls` and `users`. Default false. */
+  /** Allows any address without `tls` and logins. Default false. */
   readonly insecure?: boolean | undefined;
+  /**
+   * Random texts of at least 32 characters, the same for all workers of a group. The first encrypts the passwords in
+   * stored configurations, and all decrypt. Without one, a worker that logs in to its cluster accepts only references.
+   */
+  readonly secretKeys?: readonly string[] | undefined;
   /** Folders in which connectors may use files. Default: none. */
   readonly directories?: readonly string[] | undefined;
   /** Whether connectors may act with the role, profiles and keys that this machine has for AWS. Default: false. */

@@ -1,5 +1,5 @@
 import { Worker } from 'node:worker_threads';
-import { boundedDelayMs, isLoopback } from '@moldau/base';
+import { boundedDelayMs } from '@moldau/base';
 import { MoldauError } from '@moldau/client';
 import { parseListenAddress } from '@moldau/host/http';
 import { workerTopics } from '../storage/topics.ts';
@@ -10,14 +10,13 @@ import type { WorkerOptions } from './worker-options.ts';
 const MIB = 1024 * 1024;
 /** V8 collects buffers only after they have grown by 64 MiB. */
 const TASK_MEMORY_BYTES_MIN = 128 * MIB;
+const SECRET_KEY_LENGTH_MIN = 32;
 
 type Optional = 'tls' | 'users' | 'metricsUser' | 'replicationFactor';
 
 /** The options with their defaults. */
 export type WorkerSettings = {
-  readonly [Name in Exclude<keyof WorkerOptions, Optional | 'plugins' | 'insecure'>]-?: NonNullable<
-    WorkerOptions[Name]
-  >;
+  readonly [Name in Exclude<keyof WorkerOptions, Optional | 'plugins'>]-?: NonNullable<WorkerOptions[Name]>;
 } & Pick<WorkerOptions, Optional> & { readonly modules: readonly string[] };
 
 /** @throws MoldauError INVALID_ARGUMENT */
@@ -30,6 +29,8 @@ export function workerSettings(options: WorkerOptions): WorkerSettings {
     tls: options.tls,
     metricsUser: options.metricsUser,
     users: options.users,
+    insecure: options.insecure ?? false,
+    secretKeys: options.secretKeys ?? [],
     directories: options.directories ?? [],
     allowsCloudCredentials: options.allowsCloudCredentials ?? false,
     configProviders: options.configProviders ?? {},
@@ -42,13 +43,12 @@ export function workerSettings(options: WorkerOptions): WorkerSettings {
     logLevel: options.logLevel ?? 'info',
     version: options.version ?? 'unknown',
   };
-  const { groupId, listen, tls, users, metricsUser } = settings;
+  const { groupId, listen, users, metricsUser, secretKeys } = settings;
   if (!('getHeapStatistics' in Worker.prototype)) reject('a worker needs Node.js 22.16 or newer to bound memory');
   const problem = checkTopic(workerTopics(groupId).configs);
   if (groupId === '' || problem !== undefined)
     reject(`the group id must be the start of a topic's name. ${problem ?? ''}`);
-  const address = parseListenAddress(listen);
-  if (address === undefined) reject(`the address of the REST API must be host:port, not ${listen}`);
+  if (parseListenAddress(listen) === undefined) reject(`the address of the REST API must be host:port, not ${listen}`);
   const logins = Object.entries(users ?? {});
   if (
     users !== undefined &&
@@ -57,12 +57,10 @@ export function workerSettings(options: WorkerOptions): WorkerSettings {
     reject('the REST API needs at least one user, each with a password and without a colon in the name');
   if (metricsUser !== undefined && !logins.some(([user]) => user === metricsUser))
     reject(`the metrics user ${metricsUser} is none of the users of the REST API: add it there`);
-  if (!isLoopback(address.host) && !(tls && users) && options.insecure !== true) {
+  if (secretKeys.some((key) => key.length < SECRET_KEY_LENGTH_MIN || /\s/.test(key)))
     reject(
-      `other machines can reach ${listen}, so the REST API needs TLS and users. ` +
-        'Set both, listen on 127.0.0.1, or make the worker insecure on a network where everyone may have full access',
+      `each secret key needs ${SECRET_KEY_LENGTH_MIN} characters without spaces. Make one with: openssl rand -base64 32`,
     );
-  }
   return settings;
 }
 

@@ -35,6 +35,8 @@ interface TaskStatus {
 export class TestWorker implements AsyncDisposable {
   readonly worker: ConnectWorker;
   readonly log: readonly string[];
+  /** The header Authorization of all calls. */
+  authorization: string | undefined;
 
   static async start(bootstrap: readonly string[], options: Partial<WorkerOptions> = {}): Promise<TestWorker> {
     const log: string[] = [];
@@ -58,9 +60,10 @@ export class TestWorker implements AsyncDisposable {
   }
 
   async call(method: string, route: string, body?: unknown) {
-    const json =
-      body === undefined ? {} : { body: JSON.stringify(body), headers: { 'content-type': 'application/json' } };
-    const response = await fetch(this.worker.url + route, { method, ...json });
+    const { authorization } = this;
+    const headers = { 'content-type': 'application/json', ...(authorization !== undefined && { authorization }) };
+    const json = body === undefined ? {} : { body: JSON.stringify(body) };
+    const response = await fetch(this.worker.url + route, { method, headers, ...json });
     const text = await response.text();
     return { status: response.status, body: text === '' || route === '/metrics' ? text : JSON.parse(text) };
   }

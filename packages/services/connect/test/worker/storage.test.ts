@@ -58,7 +58,7 @@ test('worker topics: a worker opens format 1, deletes what no longer counts, and
   }
   expect([...live.values()]).toEqual([null, null, null, expect.stringContaining('"revision":6,"state":"PAUSED"')]);
 
-  await producer.send('old-configs', { key: '[]', value: '{}', headers: { 'moldau.connect.format': '2' } });
+  await producer.send('old-configs', { key: '[]', value: '{}', headers: { 'moldau.connect.format': '3' } });
   await expect(rig.worker.closed).rejects.toThrow('upgrade this worker');
 });
 

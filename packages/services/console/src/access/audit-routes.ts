@@ -1,9 +1,8 @@
 import type { RouteCall } from '@moldau/gateway';
-import { type HttpEnv, jsonResponse, stringifyJson } from '@moldau/http';
+import { type HttpEnv, hasClusterRight, jsonResponse, stringifyJson } from '@moldau/http';
 import { Hono } from 'hono';
 import type { AuditEntry, Listing } from '../api-types.ts';
 import type { Audit, Change } from './audit.ts';
-import { hasClusterRight } from './cluster-rights.ts';
 import type { Viewers } from './viewers.ts';
 
 /**

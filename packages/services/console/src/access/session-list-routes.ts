@@ -1,8 +1,7 @@
-import { type HttpEnv, HttpError, httpErrorOf, jsonResponse } from '@moldau/http';
+import { type HttpEnv, HttpError, hasClusterRight, httpErrorOf, jsonResponse, requireClusterRight } from '@moldau/http';
 import { Hono } from 'hono';
 import type { EndedSession, ListedSession, Listing } from '../api-types.ts';
 import type { Audit } from './audit.ts';
-import { hasClusterRight, requireClusterRight } from './cluster-rights.ts';
 import type { Sessions } from './sessions.ts';
 import type { SsoSessions } from './sso/sso-sessions.ts';
 import type { ConsoleContext, Viewers } from './viewers.ts';

@@ -1,10 +1,24 @@
 /** Passes `/api/connect/NAME/PATH` on to the workers of that name. */
-import { type HttpEnv, HttpError, jsonResponse, readJson, stringifyJson } from '@moldau/http';
+import {
+  type ConnectorConfig as Config,
+  checkDestination,
+  currentLogin,
+  HIDDEN,
+  type HttpEnv,
+  HttpError,
+  hasSecretName,
+  type IsPassword,
+  isHidden,
+  jsonResponse,
+  readJson,
+  requireClusterRight,
+  stringifyJson,
+  withoutSecrets,
+  withSecrets,
+} from '@moldau/http';
 import { Hono } from 'hono';
 import type { Audit } from '../access/audit.ts';
-import { requireClusterRight } from '../access/cluster-rights.ts';
 import type { Viewers } from '../access/viewers.ts';
-import { type Config, checkDestination, HIDDEN, isHidden, withoutSecrets, withSecrets } from './connect-secrets.ts';
 import { askService, restOf, type ServiceOptions, type ServiceRequest, throwRejection } from './service.ts';
 
 /**
@@ -74,7 +88,8 @@ export function connectRoutes({ viewers, audit, connect, isMasking }: Parts): Ho
           'this console masks records, and a connector could get around that, so it cannot configure connectors: use the command line';
         throw new HttpError(403, 'MASKING', message);
       }
-      return await new Exchange(name, service, isMasking).pass({ method, path, query }, body);
+      const login = service.login ?? (await currentLogin(caller.login));
+      return await new Exchange(name, { ...service, login }, isMasking).pass({ method, path, query }, body);
     };
     if (action === undefined) return await run();
     const connector = path[1] ?? String(fieldsOf(body)['name']);
@@ -108,7 +123,7 @@ class Exchange {
   readonly #name: string;
   readonly #service: ServiceOptions;
   readonly #isMasking: boolean;
-  readonly #passwords = new Map<string, Promise<ReadonlySet<string>>>();
+  readonly #passwords = new Map<string, Promise<IsPassword>>();
 
   constructor(name: string, service: ServiceOptions, isMasking: boolean) {
     this.#name = `the Connect worker ${name}`;
@@ -148,9 +163,9 @@ class Exchange {
         : await this.#ask({ method: 'GET', path: ['connectors', connector, 'config'] });
     if (response !== undefined && response.status !== 404) throwRejection(this.#name, response);
     const current = fieldsOf(response?.status === 200 ? response.json : undefined);
-    const declared = await this.#passwordsOf(current);
-    const restored = hasHidden ? withSecrets(given, current, declared) : undefined;
-    checkDestination(isPatch ? { ...withoutSecrets(current, declared), ...given } : given, current, declared);
+    const isPassword = await this.#passwordsOf(current);
+    const restored = hasHidden ? withSecrets(given, current, isPassword) : undefined;
+    checkDestination(isPatch ? { ...withoutSecrets(current, isPassword), ...given } : given, current, isPassword);
     return restored;
   }
 
@@ -177,19 +192,20 @@ class Exchange {
     return Object.fromEntries(await Promise.all(entries));
   }
 
-  /** Returns the settings that the plugin declares as passwords. */
-  async #passwordsOf(config: Config): Promise<ReadonlySet<string>> {
+  /** Tells the settings that the plugin declares as passwords, and those whose name suggests one. */
+  async #passwordsOf(config: Config): Promise<IsPassword> {
     const plugin = config['connector.class'];
     // The configuration of a task of Apache Kafka may have no class.
-    if (typeof plugin !== 'string') return new Set();
-    const ask = async (): Promise<ReadonlySet<string>> => {
+    if (typeof plugin !== 'string') return hasSecretName;
+    const ask = async (): Promise<IsPassword> => {
       const { status, json } = await this.#ask({ method: 'GET', path: ['connector-plugins', plugin, 'config'] });
       // The plugin was removed, or the worker is older than KIP-769. Secrets are then recognized only by the names of
       // their settings.
-      if (status === 404 || status === 405) return new Set();
+      if (status === 404 || status === 405) return hasSecretName;
       throwRejection(this.#name, { status, json });
       const settings = (Array.isArray(json) ? json : []).map(fieldsOf);
-      return new Set(settings.filter(({ type }) => type === 'PASSWORD').map(({ name }) => String(name)));
+      const declared = new Set(settings.filter(({ type }) => type === 'PASSWORD').map(({ name }) => name));
+      return (name) => declared.has(name) || hasSecretName(name);
     };
     const passwords = this.#passwords.get(plugin) ?? ask();
     this.#passwords.set(plugin, passwords);

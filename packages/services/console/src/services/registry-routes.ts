@@ -6,11 +6,11 @@ import {
   HttpError,
   jsonResponse,
   readJson,
+  requireClusterRight,
   stringifyJson,
 } from '@moldau/http';
 import { Hono } from 'hono';
 import type { Audit } from '../access/audit.ts';
-import { requireClusterRight } from '../access/cluster-rights.ts';
 import type { Viewers } from '../access/viewers.ts';
 import { askService, restOf, type ServiceOptions, throwRejection } from './service.ts';
 

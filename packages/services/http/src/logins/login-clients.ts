@@ -49,6 +49,11 @@ export function isLoginRejection(error: unknown): error is MoldauError {
   return error instanceof MoldauError && error.code === 'AUTHENTICATION_FAILED';
 }
 
+/** Whether a server's own client proves who it is, and so may have rights that others lack. */
+export function hasOwnLogin({ sasl, tls }: NodeClientOptions): boolean {
+  return sasl !== undefined || (typeof tls === 'object' && (tls.cert ?? tls.pfx) !== undefined);
+}
+
 export function isKafka({ bootstrap }: Pick<NodeClientOptions, 'bootstrap'>): boolean {
   return bootstrap[0]?.startsWith('kafka://') === true;
 }

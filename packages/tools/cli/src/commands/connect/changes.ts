@@ -10,6 +10,8 @@ const HIDDEN = '[hidden]';
 export interface CheckedDefinition extends Definition {
   /** The settings that the worker knows, and that are no passwords. */
   readonly visible: ReadonlySet<string>;
+  /** The settings that the worker returns hidden, and has stored with the same value. */
+  readonly unchangedSecrets: readonly unknown[];
   readonly problems: readonly JsonError[];
   readonly warnings: readonly string[];
 }
@@ -31,7 +33,7 @@ export async function checkDefinition(
   const { name, config } = definition;
   const plugin = config.get('connector.class')?.trim() ?? '';
   const result = await rest('PUT', ['connector-plugins', plugin, 'config', 'validate'], {
-    body: Object.fromEntries(config),
+    body: { name, ...Object.fromEntries(config) },
   });
   const fields = listIn(result, 'configs');
   const nameOf = (field: unknown): string => textIn(field, 'definition', 'name');
@@ -55,6 +57,7 @@ export async function checkDefinition(
     ...definition,
     problems,
     warnings,
+    unchangedSecrets: valueIn(result, 'unchanged_secrets') === undefined ? [] : listIn(result, 'unchanged_secrets'),
     visible: new Set(fields.filter(isVisible).map(nameOf)),
   };
 }
@@ -65,12 +68,13 @@ function isVisible(field: unknown): boolean {
 
 /** Returns the settings that differ, without their passwords. */
 export function differencesOf(
-  { name, config, visible }: CheckedDefinition,
+  { name, config, visible, unchangedSecrets }: CheckedDefinition,
   current: ReadonlyMap<string, string> | undefined,
 ): Difference[] {
   const settings = [...new Set([...config.keys(), ...(current?.keys() ?? [])])];
   return settings
     .filter((setting) => setting !== 'name' && config.get(setting) !== current?.get(setting))
+    .filter((setting) => current === undefined || !unchangedSecrets.includes(setting))
     .map((setting) => {
       const shown = (value: string | undefined): string | undefined =>
         value && (visible.has(setting) ? withoutPassword(value) : HIDDEN);

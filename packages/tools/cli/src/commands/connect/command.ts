@@ -13,7 +13,9 @@ export function addConnect(program: CliCommand): void {
     .description('connectors, which move data between topics and other systems');
   connect
     .command('worker')
-    .description('run connectors until this process is stopped; several workers share them')
+    .description(
+      'run connectors until this process is stopped; several workers share them. Env MOLDAU_CONNECT_SECRET_KEYS encrypts their passwords',
+    )
     .option('--listen <address>', 'HOST:PORT of the REST API; default 127.0.0.1:8083')
     .option('--group <id>', 'workers with the same id share their connectors; default moldau-connect')
     .option('--plugin <file>', 'module with your connectors, converters or transforms; repeatable', collect)
@@ -24,9 +26,9 @@ export function addConnect(program: CliCommand): void {
     .option('--default <name=value>', 'setting of the connectors that do not have it; repeatable', collect)
     .option('--cert <file>', 'certificate of the REST API with its chain, as PEM')
     .option('--key <file>', 'key of that certificate, unless it is in the same file')
-    .option('--users <file>', 'logins of the REST API: a properties file of NAME=PASSWORD')
+    .option('--users <file>', "logins of the REST API instead of the cluster's: a properties file of NAME=PASSWORD")
     .option('--metrics-user <name>', 'one of these users, who may only read /metrics')
-    .option('--insecure', 'listen on any address without --cert and --users')
+    .option('--insecure', 'listen on any address without --cert and logins')
     .option('-r, --replication-factor <count>', "of the worker's topics; default: that of the cluster", integer(1))
     .option('--task-memory <MiB>', 'limit of each task; default 512', integer(128))
     .option('--session-timeout <duration>', 'silence after which other workers take over; default 10s')

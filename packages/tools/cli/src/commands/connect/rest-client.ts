@@ -14,6 +14,7 @@ const PASSWORD_VARIABLE = 'MOLDAU_CONNECT_PASSWORD';
 const REJECTIONS: Readonly<Record<number, readonly [code: string, hint: string]>> = {
   400: ['INVALID_REQUEST', ''],
   401: ['AUTHENTICATION_FAILED', `give --user, and the password in ${PASSWORD_VARIABLE}`],
+  403: ['CLUSTER_AUTHORIZATION_FAILED', ''],
   404: ['NOT_FOUND', 'see what exists with npx moldau connect list, or npx moldau connect plugins'],
   409: ['CONFLICT', 'run the command again'],
 };

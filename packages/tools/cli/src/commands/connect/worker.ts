@@ -86,6 +86,10 @@ async function optionsOf(context: Context, flags: Flags): Promise<WorkerOptions>
         ? undefined
         : propertiesOf(await readSmallText(resolve(users)), users, (text) => context.note(text)),
     metricsUser: flags.metricsUser,
+    secretKeys: context.io.env['MOLDAU_CONNECT_SECRET_KEYS']
+      ?.split(',')
+      .map((each) => each.trim())
+      .filter(Boolean),
     insecure: flags.insecure,
     replicationFactor: flags.replicationFactor,
     taskMemoryBytesMax: flags.taskMemory && flags.taskMemory * 2 ** 20,

@@ -15,7 +15,7 @@ export function addConsole(program: CliCommand): void {
     .option('--registry-user <name>', "login there instead of the viewer's; password in env MOLDAU_REGISTRY_PASSWORD")
     .option('--registry-ca <file>', "authority of the registry's certificate")
     .option('--connect <[name=]url>', 'a group of Connect workers (env MOLDAU_CONNECT_URL); repeatable', collect)
-    .option('--connect-user <name>', 'login at the workers; password in env MOLDAU_CONNECT_PASSWORD')
+    .option('--connect-user <name>', 'login at workers with --users; password in env MOLDAU_CONNECT_PASSWORD')
     .option('--connect-ca <file>', "authority of the workers' certificates")
     .option('--oidc-issuer <url>', 'identity provider for single sign-on')
     .option('--oidc-client-id <id>', 'client there, with the redirect URI .../api/sso-callback')

@@ -44,7 +44,7 @@ export async function openServices(
     const rest = await atService('connect', () => restClient(context, flagsOf('connect')));
     services.push({
       name: 'connect',
-      awaitsLogin: false,
+      awaitsLogin: declared.users.length + declared.teams.length > 0,
       probe: (timeoutMs) => rest('GET', ['connectors'], { timeoutMs }),
       plan: () => connectorSteps(context, rest, connectors),
     });

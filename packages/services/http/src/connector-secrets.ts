@@ -1,5 +1,8 @@
-/** Hides the passwords in the configurations that workers return, and puts them back when a viewer saves a change. */
-import { HttpError } from '@moldau/http';
+/**
+ * Hides the passwords in the configurations of connectors, and puts them back when a caller saves a change. Moldau's
+ * workers do so themselves, and the console for those of Kafka.
+ */
+import { HttpError } from './http-error.ts';
 
 export const HIDDEN = '[hidden]';
 
@@ -26,12 +29,19 @@ const DESTINATION_VALUE = /:\/\/|:\d+$/;
 
 export type Config = Readonly<Record<string, unknown>>;
 
-/**
- * Returns a configuration with its secrets hidden.
- * @param declared the settings that the plugin declares as passwords
- */
-export function withoutSecrets(config: Config, declared: ReadonlySet<string>): Config {
-  return Object.fromEntries(Object.entries(config).map(([name, value]) => [name, redactValue(name, value, declared)]));
+/** Whether the whole value of a setting is a secret. */
+export type IsPassword = (name: string) => boolean;
+
+/** Whether the name of a setting suggests a secret. */
+export function hasSecretName(name: string): boolean {
+  return SECRET_NAME.test(name);
+}
+
+/** Returns a configuration with its secrets hidden. */
+export function withoutSecrets(config: Config, isPassword: IsPassword): Config {
+  return Object.fromEntries(
+    Object.entries(config).map(([name, value]) => [name, redactValue(name, value, isPassword)]),
+  );
 }
 
 /**
@@ -41,13 +51,13 @@ export function withoutSecrets(config: Config, declared: ReadonlySet<string>): C
 export function withSecrets(
   given: Config,
   current: Config,
-  declared: ReadonlySet<string>,
+  isPassword: IsPassword,
 ): { readonly config: Config; readonly secrets: readonly string[] } {
   const secrets: string[] = [];
   const entries = Object.entries(given).map(([name, value]) => {
     if (!isHidden(value)) return [name, value];
     const kept = Object.hasOwn(current, name) ? current[name] : undefined;
-    if (typeof kept !== 'string' || redactValue(name, kept, declared) !== value)
+    if (typeof kept !== 'string' || redactValue(name, kept, isPassword) !== value)
       throw new HttpError(
         400,
         'INVALID_ARGUMENT',
@@ -64,14 +74,14 @@ export function withSecrets(
 }
 
 /**
- * Rejects a change that would send a secret to another server, if the viewer has not entered that secret.
+ * Rejects a change that would send a secret to another server, if the caller has not entered that secret.
  * @param next the whole new configuration, in which the secrets that it keeps are hidden
  * @throws HttpError
  */
-export function checkDestination(next: Config, current: Config, declared: ReadonlySet<string>): void {
+export function checkDestination(next: Config, current: Config, isPassword: IsPassword): void {
   const kept = Object.keys(next).filter((name) => isHidden(next[name]));
   if (kept.length === 0) return;
-  const before = new Map(Object.entries(withoutSecrets(current, declared)));
+  const before = new Map(Object.entries(withoutSecrets(current, isPassword)));
   const after = new Map(Object.entries(next));
   const changed = [...after.keys(), ...before.keys()].find((name) => {
     const [old, given] = [before, after].map((config) => String(config.get(name) ?? ''));
@@ -86,9 +96,9 @@ export function isHidden(value: unknown): boolean {
   return typeof value === 'string' && value.includes(HIDDEN);
 }
 
-function redactValue(name: string, value: unknown, declared: ReadonlySet<string>): unknown {
+function redactValue(name: string, value: unknown, isPassword: IsPassword): unknown {
   if (typeof value !== 'string' || value === '' || REFERENCE.test(value)) return value;
-  if (declared.has(name) || SECRET_NAME.test(name)) return HIDDEN;
+  if (isPassword(name)) return HIDDEN;
   if (value.length > SEARCHED_LENGTH_MAX) return /[@=]/.test(value) && value.includes('://') ? HIDDEN : value;
   const hide = (all: string, before: string, secret: string): string =>
     REFERENCE.test(secret) ? all : before + HIDDEN;

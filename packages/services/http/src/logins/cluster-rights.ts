@@ -1,15 +1,12 @@
-/**
- * Checks the viewer's rights on the cluster. The console calls Connect, and some registries, with its own login or from
- * its own address, so the brokers never see who asks. The console therefore first asks the brokers whether the viewer
- * has an equivalent right on the cluster.
- */
+/** The right of a caller to something that the brokers do not know, such as connectors, is a right on the cluster. */
 import { MoldauError } from '@moldau/client';
-import { type Caller, HttpError } from '@moldau/http';
+import { HttpError } from '../http-error.ts';
+import type { Caller } from './caller.ts';
 
 const CHECK_MS_MAX = 10_000;
 
 /**
- * The rights on the cluster that the console checks. `DescribeConfigs` lets a user see how the cluster is set up.
+ * The rights on the cluster that servers check. `DescribeConfigs` lets a user see how the cluster is set up.
  * `Alter` is the highest right, because with it a user can grant itself any other.
  */
 export type ClusterRight = 'DescribeConfigs' | 'Alter';
@@ -18,8 +15,12 @@ export type ClusterRight = 'DescribeConfigs' | 'Alter';
  * Whether the caller has a right on the cluster. On a cluster without logins everybody has all rights.
  * @throws MoldauError if the brokers do not decide
  */
-export async function hasClusterRight({ client, login }: Caller, right: ClusterRight): Promise<boolean> {
-  if (login === undefined) return true;
+export async function hasClusterRight(caller: Caller, right: ClusterRight): Promise<boolean> {
+  return caller.login === undefined || (await brokersGrant(caller, right));
+}
+
+/** Like {@link hasClusterRight}, but asks the brokers also about a caller without a login. */
+export async function brokersGrant({ client }: Caller, right: ClusterRight): Promise<boolean> {
   const admin = client.admin();
   const call = { timeoutMs: CHECK_MS_MAX };
   try {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { withoutSecrets, withSecrets } from '../src/services/connect-secrets.ts';
+import { hasSecretName, withoutSecrets, withSecrets } from '../src/index.ts';
 
-const DECLARED = new Set(['pin']);
+const isPassword = (name: string): boolean => name === 'pin' || hasSecretName(name);
 
 test.each([
   ['pin', '1234', '[hidden]'],
@@ -21,9 +21,9 @@ test.each([
   ['__proto__', 'x', 'x'],
 ])('connect secrets: %s is shown without its secret, and comes back with it (%#)', (name, value, shown) => {
   const config = Object.fromEntries([[name, value]]);
-  const hidden = withoutSecrets(config, DECLARED);
+  const hidden = withoutSecrets(config, isPassword);
   expect(Object.entries(hidden)).toEqual([[name, shown]]);
-  expect(Object.entries(withSecrets(hidden, config, DECLARED).config)).toEqual([[name, value]]);
+  expect(Object.entries(withSecrets(hidden, config, isPassword).config)).toEqual([[name, value]]);
 });
 
 test.each<Record<string, string>>([
@@ -32,5 +32,5 @@ test.each<Record<string, string>>([
   { constructor: '[hidden]' },
 ])('connect secrets: a secret is not moved into %j', (given) => {
   const current = { url: 'postgres://ann:s@db/shop', topic: 'orders' };
-  expect(() => withSecrets(given, current, DECLARED)).toThrow('enter the secret again');
+  expect(() => withSecrets(given, current, isPassword)).toThrow('enter the secret again');
 });

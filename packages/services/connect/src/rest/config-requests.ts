@@ -1,0 +1,34 @@
+import { hasOwnLogin } from '@moldau/http';
+import type { RawConfig } from '../sdk/config.ts';
+import { restoredConfig, secretsIn } from '../worker/hidden-settings.ts';
+import { findConnector, type Validation, validateChange } from '../worker/validation.ts';
+import type { WorkerParts } from '../worker/worker-parts.ts';
+
+const NO_KEY =
+  'Whoever may read all topics could read this secret. Give all workers a key in MOLDAU_CONNECT_SECRET_KEYS, or write a reference to a file or a variable.';
+
+interface RequestValidation extends Validation {
+  /** The settings with a secret that is the stored one. A caller cannot compare those itself. */
+  readonly unchangedSecrets: readonly string[];
+}
+
+/**
+ * Validates the configuration of a request, in which secrets may be hidden. A worker that logs in stores no new secret
+ * in plain text. Any other has nothing to hide it from.
+ *
+ * @throws HttpError
+ */
+export async function validateRequest(
+  { settings, plugins }: WorkerParts,
+  { stored, given }: { readonly stored: RawConfig; readonly given: RawConfig },
+): Promise<RequestValidation> {
+  const wanted = restoredConfig(plugins, given, stored);
+  const validation = await validateChange({ stored, wanted }, { ...settings, plugins });
+  const secrets = findConnector(plugins, wanted) === undefined ? [] : secretsIn(plugins, wanted);
+  const unchangedSecrets = secrets.filter((name) => wanted[name] === stored[name]);
+  const needsKey = hasOwnLogin(settings.client) && settings.secretKeys.length === 0;
+  const refused = needsKey ? secrets.filter((name) => !unchangedSecrets.includes(name)) : [];
+  if (refused.length === 0) return { ...validation, unchangedSecrets };
+  const problems = { ...Object.fromEntries(refused.map((name) => [name, NO_KEY])), ...validation.problems };
+  return { ...validation, problems, plan: undefined, unchangedSecrets };
+}
