@@ -113,7 +113,7 @@ test('connect: a file is copied through a topic, and again after the offsets are
   await items('offsets reset in -y');
   await items('offsets set in {"filename":"in.txt"} {"position":2} -y');
   expect(await items('offsets set out lines/0 0 -y')).toMatchObject([
-    { old: { kafka_offset: 2 }, offset: { kafka_offset: 0 } },
+    { old: { kafka_offset: 3 }, offset: { kafka_offset: 0 } },
   ]);
   await items('resume in out');
   await copied('a\nb\na\nb\nb\n');
