@@ -20,7 +20,7 @@ async function expectUsable(page: Page, what: string): Promise<void> {
 const rowNames = (page: Page) => page.getByRole('rowheader').allTextContents();
 
 describe('console', () => {
-  test('a queue shows among the groups, and its dead letters are sent back after a warning', async (context) => {
+  test('a queue shows among the groups, and its dead letters are sent back when no other group would get them', async (context) => {
     await using stack = new AsyncDisposableStack();
     const done = await stageQueue(stack, client);
     const page = await open(context, `${site.url}/#/topics/mails/consumers`);
@@ -45,6 +45,11 @@ describe('console', () => {
     await row.getByRole('button').click();
     await shown(page, 'Group archive');
     await expectUsable(page, 'send-back');
+    expect(await page.getByRole('dialog').getByRole('button', { name: 'Send back' }).isDisabled()).toBe(true);
+    await page.keyboard.press('Escape');
+    await client.admin().deleteGroup('archive');
+    await row.getByRole('button').click();
+    await shown(page, 'Only this queue gets it.');
     await confirm(page.getByRole('dialog'), 'Send back');
     await row.waitFor({ state: 'detached' });
     await expect.poll(() => done, PATIENT).toEqual(['bob@example.org']);

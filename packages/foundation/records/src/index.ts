@@ -70,7 +70,13 @@ export {
   markerBatch,
   markerIn,
 } from './control-record.ts';
-export { cutError, type DeadLetterFacts, deadLetterFacts, withDeadLetterFacts } from './dead-letter-headers.ts';
+export {
+  cutError,
+  type DeadLetterFacts,
+  deadLetterFacts,
+  factsOfFailure,
+  withDeadLetterFacts,
+} from './dead-letter-headers.ts';
 export { DELIVER_AFTER, DELIVER_AT, parseDeliverAfter, parseDeliverAt } from './delay-headers.ts';
 export {
   JOB_COPY_HEADERS,
@@ -106,5 +112,6 @@ export type { RecordData, RecordHeader } from './record.ts';
 export { RecordCursor } from './record-cursor.ts';
 export { type WalkedRecord, walkRecords } from './record-walk.ts';
 export { regularRecords } from './regular-records.ts';
+export { addresseeIn, OBEYS_ADDRESSES, obeysAddresses, withAddress, withoutAddress } from './resent-address.ts';
 export { SEQUENCE_MODULUS, sequenceAfter } from './sequence.ts';
 export { resentGroupOf, type SettledTally, settledCount, tallyKey, topicOfResentGroup } from './settled-tally.ts';

@@ -7,7 +7,10 @@ import type { RecordHeader } from './record.ts';
 export const JOB_ID = '__job.id';
 /** The only share group that gets the record. Without this header all groups get it. In a dead letter it has no effect. */
 export const JOB_GROUP = '__job.group';
-/** Marks a job that is sent again on purpose, with any value. It keeps its id, and is never dropped as a duplicate. */
+/**
+ * Marks a job that is sent again on purpose, with any value. It keeps its id, and is never dropped as a duplicate. If the
+ * value is the record's topic, consumer groups obey {@link JOB_GROUP} too.
+ */
 export const JOB_RESENT = '__job.resent';
 /** Marks a job of `queue.send`. For a job without an id it has random digits, which become part of its default id. */
 export const JOB_STAMP = '__job.stamp';

@@ -12,7 +12,7 @@ import type { AdminOptions } from './admin/calls/admin-options.ts';
 import { ReportSender } from './admin/reports/report-sender.ts';
 import type { Reporter, ReportSource } from './admin/reports/report-types.ts';
 import { ENSURE_TOPIC_OPTIONS, type EnsureTopicOptions, ensureTopic } from './admin/setup/ensure-topic.ts';
-import { createTopicIfMissing } from './admin/setup/internal-topics.ts';
+import { LetterTopic } from './admin/setup/letter-topic.ts';
 import { warnOfDifferences } from './admin/setup/topic-differences.ts';
 import { checkObject, checkText } from './core/base/checks.ts';
 import { CLIENT_ID_DEFAULT } from './core/base/client-id.ts';
@@ -281,7 +281,7 @@ export class Client {
     const consumer = new Consumer<unknown, unknown>(this.#source, options, owner, topics && typedFields(topics), {
       ports: this.ports,
       producer: () => this.producer(),
-      createTopicIfMissing: (name) => createTopicIfMissing(this, { name }),
+      openLetterTopic: (name) => LetterTopic.open(this, { name }),
     });
     return consumer;
   }

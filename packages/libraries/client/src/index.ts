@@ -37,6 +37,7 @@ export type { TeamMembership, TeamsDescription } from './admin/security/team-adm
 export type { NewPassword, UserDescription } from './admin/security/user-admin.ts';
 export type { EnsureTopicOptions } from './admin/setup/ensure-topic.ts';
 export { createInternalTopics, type InternalTopicSpec } from './admin/setup/internal-topics.ts';
+export { LetterTopic } from './admin/setup/letter-topic.ts';
 export { CopyHistory, type CopyHistoryOptions, type HistoryMark } from './admin/store/copy-history.ts';
 export type { Writability } from './admin/topics/writability.ts';
 export type * from './admin/transactions/transaction-types.ts';

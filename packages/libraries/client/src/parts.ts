@@ -1,10 +1,11 @@
 /** The inside of a client, for packages of this workspace that make calls of their own. It is not published. */
 
 export {
+  factsOfFailure,
   isValidTimestamp,
   JOB_GROUP,
   JOB_ID,
-  letterTimestamp,
+  withDeadLetterFacts,
 } from '@moldau/records';
 export { scheduleTopicOf } from '@moldau/schedules';
 export { askMetadata } from './admin/calls/admin-calls.ts';

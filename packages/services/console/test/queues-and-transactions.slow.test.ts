@@ -189,7 +189,7 @@ describe('open transactions', () => {
 });
 
 describe('declared queues', () => {
-  test('a letter goes back only to its queue, and a preview names the consumer groups', async () => {
+  test('a letter goes back only to its queue, and not while a consumer group would get it too', async () => {
     const topic = defineTopic('sales', { value: string(), partitions: 1 });
     await client.ensureQueue(defineQueue('stock', { topic }));
     await admin.alterGroupOffsets('archive', [{ topic: 'sales', partition: 0, offset: 0n }]);
@@ -201,11 +201,15 @@ describe('declared queues', () => {
     const path = `${CLUSTER}/queues/bills/dead-letters`;
     await expect.poll(async () => (await viewer.get(path)).json.count, PATIENT).toBe(1);
     const { ranges } = (await viewer.get(path)).json;
-    for (const validate_only of [true, false])
-      expect((await viewer.ask('POST', `${path}:resend`, { ranges, validate_only })).json).toMatchObject({
-        sent_count: validate_only ? 0 : 1,
-        other_readers: { consumer_groups: ['archive'], queues: [], gaps: [] },
-      });
+    const resend = async (validate_only: boolean) =>
+      (await viewer.ask('POST', `${path}:resend`, { ranges, validate_only })).json;
+    expect(await resend(true)).toMatchObject({
+      sent_count: 0,
+      other_readers: { consumer_groups: ['archive'], queues: [], gaps: [] },
+    });
+    expect(await resend(false)).toMatchObject({ code: 'RESEND_REFUSED', message: expect.stringContaining('archive') });
+    await admin.deleteGroup('archive');
+    expect(await resend(false)).toMatchObject({ sent_count: 1 });
     await expect.poll(() => ran, PATIENT).toEqual([0n, 1n]);
     expect((await admin.listJobs({ group: 'stock', topic: 'sales' })).jobs).toMatchObject([{ offset: 0n }]);
   });

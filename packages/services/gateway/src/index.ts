@@ -2,13 +2,20 @@ export { resentGroupOf } from '@moldau/records';
 export type * from './admin/admin-types.ts';
 export { Gaps } from './admin/views/gaps.ts';
 export { noteUnknownLag } from './admin/views/group-summaries.ts';
-export { declaredQueues, findReaders, type OtherReaders } from './admin/views/letter-readers.ts';
+export { describeTarget, LetterReaders, type LetterTarget, readerNames } from './admin/views/letter-readers.ts';
 export { queueConfigs } from './admin/views/queue-summaries.ts';
 export { plumbingTopics } from './admin/views/topic-configs.ts';
 export { hasRecord, jobIdOfLetter, type Letter, Letters } from './dead-letters/letters.ts';
-export { addresseeOf, discard, type LetterSender, openSender, resend } from './dead-letters/resend.ts';
+export {
+  type Destination,
+  discard,
+  type LetterSender,
+  openSender,
+  partitionIn,
+  resend,
+} from './dead-letters/resend.ts';
 export { type LetterFilter, readRanges } from './dead-letters/resent-ranges.ts';
-export { clearSettled, queuesOfLetters } from './dead-letters/settled-letters.ts';
+export { clearSettled, deletedQueues } from './dead-letters/settled-letters.ts';
 export { Masking, type MaskRule, MaskRuleError } from './decode/masking.ts';
 export { RecordDecoder } from './decode/record-decoder.ts';
 export type { DecodedPart, DecodedRecord, Format } from './decode/shapes.ts';

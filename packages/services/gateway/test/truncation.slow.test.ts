@@ -77,7 +77,10 @@ function resender(client: Client) {
   };
   return async (end: bigint): Promise<number> => {
     await using sender = await openSender(client, 'log', call.signal);
-    const steps = resend(await unsent(end), sender, { partitionCounts: new Map([['jobs', 1]]), declared: new Map() });
+    const steps = resend(await unsent(end), sender, {
+      partitionCounts: new Map([['jobs', 1]]),
+      destinationOf: () => ({ topic: 'jobs', addressee: null }),
+    });
     let sent = 0;
     for await (const count of steps) sent += count;
     return sent;

@@ -48,31 +48,29 @@ test('dead-letter: failed jobs are listed, previewed, and sent back once, by fil
   ]);
   expect(await moldau('resend', 'dlq.mails')).toMatchObject({
     code: 2,
-    err: expect.stringContaining('every group gets them'),
+    err: expect.stringContaining('are then deleted from dlq.mails'),
   });
   expect(await items('resend', 'dlq.mails', '-y', '-g', 'others')).toEqual([]);
   expect(await items('resend', 'dlq.mails', '-y', '--filter', 'value.to == "ann"')).toMatchObject([{ letters: 1 }]);
   expect(await items('resend', 'dlq.mails', '-y', '--search', '421')).toMatchObject([{ letters: 1 }]);
   await expect.poll(() => done).toEqual(['ann trace=ann', 'bob trace=bob']);
-  const left = await moldau('list', 'dlq.mails', '--no-headers');
-  expect([left.out.trim().split('\n').length, left.err]).toEqual([
-    1,
-    expect.stringContaining('2 records: sent back before'),
-  ]);
-  expect(await moldau('resend', 'dlq.mails', '-y', '--all', '--to', 'elsewhere')).toMatchObject({
-    code: 0,
-    err: 'sent 3 letters back\n',
+  expect(await items('list', 'dlq.mails')).toMatchObject([{ error: expect.stringContaining('550') }]);
+  expect(await moldau('resend', 'dlq.mails', '--to', 'elsewhere')).toMatchObject({
+    code: 2,
+    err: expect.stringContaining('every group gets them'),
   });
+  expect((await moldau('resend', 'dlq.mails', '-y', '--to', 'elsewhere')).code).toBe(0);
+  expect(await items('list', 'dlq.mails', '--all')).toEqual([]);
   const consumer = client.consumer({ assignments: [{ topic: 'elsewhere', from: 'earliest' }], until: 'end' });
   let count = 0;
   await consumer.run(() => count++);
-  expect([count, done.length]).toEqual([3, 2]);
+  expect([count, done.length]).toEqual([1, 2]);
 });
 
 test('dead-letter: unreadable jobs with one cause are one row of the preview', async () => {
   await using worker = client.worker(defineQueue('unread', { value: json(), retries: 0 }), {}, () => undefined);
   await worker.ready;
-  for (const value of 'xxyy') await client.producer({ value: string() }).send('unread', { value });
+  for (const value of 'xx[[') await client.producer({ value: string() }).send('unread', { value });
   await expect.poll(() => items('list', 'dlq.unread'), { timeout: 10_000 }).toHaveLength(4);
   expect(await items('resend', 'dlq.unread', '--dry-run')).toMatchObject([{ letters: 2 }, { letters: 2 }]);
 });
@@ -127,26 +125,28 @@ test('dead-letter: of three queues on one topic only the one that failed gets th
   const worker = client.worker(mail, {}, () => Promise.reject(new Error('down')));
   await expect.poll(() => items('list', 'dlq.orders-mail'), { timeout: 10_000 }).toHaveLength(1);
   await worker.close();
-  const dry = await moldau('resend', 'dlq.orders-mail', '--dry-run');
-  expect((await moldau('resend', 'dlq.orders-mail', '-y')).code).toBe(0);
+  expect((await moldau('resend', 'dlq.orders-mail', '-y')).code).toBe(2);
+  expect(await moldau('resend', 'dlq.orders-mail', '-y', '--to', 'orders')).toMatchObject({
+    code: 0,
+    err: expect.stringContaining('the letters of orders-mail in orders also go to: consumer group archive\n'),
+  });
   await expect.poll(sentAgain).toEqual(['mail']);
-  expect(dry.err).toContain('the letters of orders-mail in orders also go to: consumer group archive\n');
-  expect(dry.err).toMatch(/do not go to the topic's other queues: orders-ship, orders-stock\n/);
 });
 
 test.each([
-  { name: 'plain', header: undefined, isMoved: false, gets: ['mail', 'ship', 'stock'] },
+  { name: 'plain', header: undefined, isMoved: false, gets: [] },
   { name: 'addressed', header: 'addressed-mail', isMoved: false, gets: [] },
   { name: 'moved', header: 'old', isMoved: true, gets: ['mail', 'ship', 'stock'] },
 ])(
   'dead-letter: the $name letter of a consumer group reaches the queues that are named',
   async ({ name, header, isMoved, gets }) => {
     const { sentAgain } = await sharedTopic(name);
-    const letters = `dlq.${name}`;
+    const [letters, group] = [`dlq.${name}`, `${name}-billing`];
     await cluster.createTopic(letters, { partitions: 1 });
+    await client.admin().alterGroupOffsets(group, [{ topic: name, partition: 0, offset: 1n }]);
     const headers = {
       '__dlq.errors.topic': isMoved ? 'mails' : name,
-      '__dlq.errors.group': 'billing',
+      '__dlq.errors.group': group,
       ...(header && { [JOB_GROUP]: header }),
     };
     await client.producer({ value: string() }).send(letters, { value: 'order', headers });

@@ -68,7 +68,7 @@ test('settled jobs: those of a deleted queue are not resent, least of all to its
 });
 
 test.each(['delete', 'describe-configs'] as const)(
-  'settled jobs: without the right %s, a resent one stays and does not count',
+  'settled jobs: without the right %s, a resent one does not count',
   async (operation) => {
     const declared = defineQueue(`no-${operation}`, { value, retries: 0 });
     const topic = `dlq.${declared.name}`;
@@ -85,7 +85,9 @@ test.each(['delete', 'describe-configs'] as const)(
     ]);
     if (operation === 'delete') expect((await moldau(`dead-letter discard ${topic} --yes`)).code).not.toBe(0);
     expect(await letters(topic)).toHaveLength(1);
-    expect((await moldau(`dead-letter resend ${topic} --yes`)).err).toMatch(/(Delete|DescribeConfigs) on /);
+    const { err } = await moldau(`dead-letter resend ${topic} --yes`);
+    expect(err).toContain(operation === 'delete' ? 'with the right Delete on ' : 'sent 1 letter back');
+    expect(await letters(`${topic} --all`)).toHaveLength(operation === 'delete' ? 1 : 0);
     await expect.poll(() => failedIn(declared.name), WAIT).toBe(0);
   },
 );

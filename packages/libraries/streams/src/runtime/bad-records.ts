@@ -1,8 +1,8 @@
 import type { ProducerRecord } from '@moldau/client';
+import { factsOfFailure, withDeadLetterFacts } from '@moldau/records';
 import type { BadRecord } from '../task/task.ts';
 import type { Context } from './context.ts';
 import { isCorruption } from './failures.ts';
-import { letterOf } from './letter.ts';
 import { countIn } from './metrics.ts';
 import { checkAction } from './options.ts';
 
@@ -27,7 +27,7 @@ export function failedStep({ stage, step, input }: BadRecord): string {
 
 /** Returns the function `onBadRecord` of a task. Without `send`, dead letters are only skipped. */
 export function badRecordHandler(
-  { settings, counters, throttle, logger, clock }: Context,
+  { settings, counters, throttle, logger }: Context,
   send?: (topic: string, record: ProducerRecord) => void,
 ): (bad: BadRecord) => void {
   const { onBadRecord, deadLetterTopic } = settings;
@@ -39,7 +39,7 @@ export function badRecordHandler(
     checkAction(action, settings);
     if (action === 'fail') throw new BadRecordError(bad);
     if (action === 'dead-letter' && deadLetterTopic !== undefined && send !== undefined) {
-      send(deadLetterTopic, deadLetterOf(bad, clock.wallMs()));
+      send(deadLetterTopic, deadLetterOf(bad, settings.applicationId));
       counters.deadLetters++;
     }
     const place = input && { topic: input.topic, partition: input.partition, offset: Number(input.offset) };
@@ -49,15 +49,11 @@ export function badRecordHandler(
   };
 }
 
-/** Returns the input as it was read, with the headers of KIP-1034 after its own. */
-function deadLetterOf({ error, input, step }: BadRecord, wallMs: number): ProducerRecord {
-  const facts = {
-    exception: error instanceof Error ? error.name : typeof error,
-    message: messageOf(error),
-    stacktrace: error instanceof Error ? (error.stack ?? '') : '',
-    step,
-  };
-  return letterOf(input, '__streams.errors', facts, wallMs);
+/** Returns the input as it was read, with the facts after its own headers. */
+function deadLetterOf({ error, input, step }: BadRecord, group: string): ProducerRecord {
+  const thrown = { message: String(error), stacktrace: error instanceof Error ? error.stack : undefined };
+  const headers = withDeadLetterFacts(input?.headers ?? [], factsOfFailure(input, { group, step, ...thrown }));
+  return { key: input?.key, value: input?.value ?? null, headers };
 }
 
 function messageOf(error: unknown): string {

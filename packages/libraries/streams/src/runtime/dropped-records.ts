@@ -1,3 +1,6 @@
+import { utf8Encode } from '@moldau/base';
+import type { ProducerRecord } from '@moldau/client';
+import { letterTimestamp } from '@moldau/records';
 import type { DroppedRecord, DropReason } from '../task/task.ts';
 import type { Context } from './context.ts';
 import { countIn } from './metrics.ts';
@@ -23,4 +26,19 @@ export function noteDropped({ counters, throttle, logger }: Context, { step, rea
     const level = reason === 'no-value' ? 'info' : 'warn';
     logger[level]('streams.records_dropped', { step, reason, count, ...place, advice: ADVICE[reason] });
   });
+}
+
+/** Returns the input as it was read, for `droppedTopic`. The reason and its place follow its own headers. */
+export function copyOfDropped({ reason, step, input }: DroppedRecord, wallMs: number): ProducerRecord {
+  const place = input && { topic: input.topic, partition: input.partition, offset: input.offset };
+  const added = Object.entries({ reason, step, ...place }).map(([name, value]) => ({
+    name: `__streams.dropped.${name}`,
+    value: utf8Encode(String(value)),
+  }));
+  return {
+    key: input?.key,
+    value: input?.value ?? null,
+    timestamp: letterTimestamp(input?.timestamp, wallMs),
+    headers: [...(input?.headers ?? []), ...added],
+  };
 }

@@ -1,5 +1,6 @@
 import { type AbortSignalLike, present, sleep } from '@moldau/base';
 import { LogTruncatedError, MoldauError } from '@moldau/client';
+import { addresseeIn } from '@moldau/records';
 import type { TaskState } from '../state/task-state.ts';
 import type { Task } from '../task/task.ts';
 import type { Subtopology } from '../topology/topology.ts';
@@ -45,7 +46,9 @@ export class GlobalTable {
       isChangelog: false,
       apply: ({ cursor: { name }, messages, offset, leaderEpoch }, marks) => {
         const task = present(this.#task, 'the task');
-        for (const message of messages) task.process(source, message);
+        // A global table writes no dead letters, so one that is sent back belongs to another reader.
+        for (const message of messages)
+          if (addresseeIn(message.topic, message.headers) === undefined) task.process(source, message);
         task.flush();
         state.drain();
         return state.commit(new Map([[name, offset]]), new Map([[name, leaderEpoch]]), marks);

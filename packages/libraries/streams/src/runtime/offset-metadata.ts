@@ -3,6 +3,7 @@
 
 import { STREAMS_OFFSET_PREFIX } from '@moldau/base';
 import type { HistoryMark } from '@moldau/client';
+import { OBEYS_ADDRESSES } from '@moldau/records';
 import { DROP_REASONS, type DropReason } from '../task/task.ts';
 import type { TimeReport } from '../task/time-report.ts';
 
@@ -31,7 +32,7 @@ export function encodeMetadata({
   for (const [tag, progressMs] of progress) text += ` ${PROGRESS_PREFIX}${tag}=${progressMs}`;
   for (const reason of DROP_REASONS) if (dropped.has(reason)) text += ` ${reason}=${dropped.get(reason)}`;
   for (const name of HISTORY_FIELDS) if (history[name] !== undefined) text += ` ${name}=${history[name]}`;
-  return text;
+  return `${text} ${OBEYS_ADDRESSES}`;
 }
 
 /** Ignores the fields that it does not know. */

@@ -36,7 +36,7 @@ export interface ApplicationOptions {
   readonly autoOffsetReset?: 'earliest' | 'latest' | undefined;
   /** Whether the application stops if records were deleted before it read them, or skips them. Default `fail`. */
   readonly onOffsetOutOfRange?: 'fail' | 'earliest' | undefined;
-  /** Whether the start creates missing sinks as declared, `deadLetterTopic` and `droppedTopic`. Default false. */
+  /** Whether the start creates missing sinks as declared, and `droppedTopic`. Default false. */
   readonly createOutputTopics?: boolean | undefined;
   /** Of the topics that the start creates, unless they declare one. Default: that of the cluster. */
   readonly replicationFactor?: number | undefined;
@@ -44,7 +44,7 @@ export interface ApplicationOptions {
   readonly compression?: CompressionType | undefined;
   /** Handling of a record that a codec or a step rejects. Default `dead-letter` with a `deadLetterTopic`, else `fail`. */
   readonly onBadRecord?: BadRecordAction | ((bad: BadRecord) => BadRecordAction) | undefined;
-  /** Name of a topic. */
+  /** Name of a topic. The start creates it, and the instance stops when it is full. */
   readonly deadLetterTopic?: string | undefined;
   /** A topic for the records that steps drop, such as late ones. Default: they are only counted and logged. */
   readonly droppedTopic?: string | undefined;

@@ -1,4 +1,5 @@
 import { getOrCreate, present } from '@moldau/base';
+import type { LetterTopic } from '@moldau/client';
 import type { TaskLayout } from '../assignment/user-data.ts';
 import type { TaskHost } from '../task/task.ts';
 import type { TopicRef } from '../task/topic-ref.ts';
@@ -40,6 +41,7 @@ export interface Plan {
   readonly names: TopicNames;
   readonly layout: readonly TaskLayout[];
   readonly revision: number;
+  readonly letterTopic: LetterTopic | undefined;
   /** What all tasks need to read and write the topics of the user. */
   readonly codecs: Pick<TaskHost, 'sinkCodecs' | 'warnOfFrame'>;
   topic(name: string): KnownTopic;

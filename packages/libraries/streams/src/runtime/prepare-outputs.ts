@@ -5,7 +5,7 @@ import type { Settings } from './options.ts';
 
 /** Returns the topics of the user that an application writes. */
 export function outputTopics({ outputs }: Topology, settings: Settings): readonly DeclaredTopic[] {
-  const names = [settings.deadLetterTopic ?? [], settings.droppedTopic ?? []].flat();
+  const names = [settings.droppedTopic ?? []].flat();
   return [...outputs, ...names.map((name) => defineTopic(name, { key: bytes(), value: bytes() }))];
 }
 

@@ -1,5 +1,5 @@
 import { present, sleep, utf8Encode } from '@moldau/base';
-import { type AdminOptions, type Client, frameWarning, type Message, MoldauError } from '@moldau/client';
+import { type AdminOptions, type Client, frameWarning, LetterTopic, type Message, MoldauError } from '@moldau/client';
 import type { Topology } from '../topology/topology.ts';
 import { TopologyError } from '../topology-error.ts';
 import { createTopics, warnOfRisks } from './create-topics.ts';
@@ -31,13 +31,13 @@ interface StoredManifest {
  * @throws TopologyError, MoldauError
  */
 export async function prepareTopics(topology: Topology, settings: Settings): Promise<Plan> {
-  const { client, applicationId, deadLetterTopic, droppedTopic } = settings;
+  const { client, applicationId, deadLetterTopic, droppedTopic, replicationFactor } = settings;
   const names = new TopicNames(applicationId);
   const all = new Set(await client.admin().listTopics());
   const refs = [...topology.subtopologies, ...topology.globals].flatMap(({ sources, sinks }) => [...sources, ...sinks]);
   const external = [
     ...refs.flatMap(({ name, isInternal }) => (isInternal ? [] : name)),
-    ...[deadLetterTopic ?? [], droppedTopic ?? []].flat(),
+    ...[droppedTopic ?? []].flat(),
   ];
   const missing = [...new Set(external)].filter((name) => !all.has(name));
   const newOutputs = outputTopics(topology, settings).filter(({ name }) => missing.includes(name));
@@ -78,6 +78,10 @@ export async function prepareTopics(topology: Topology, settings: Settings): Pro
     ...(await topicsWithUnprocessedRecords(settings, unused)),
   ]);
 
+  const letterTopic =
+    deadLetterTopic === undefined
+      ? undefined
+      : await LetterTopic.open(client, { name: deadLetterTopic, replicationFactor });
   const sinkCodecs = await sinkCodecsOf(topology, settings);
   await createTopics(
     settings,
@@ -88,7 +92,7 @@ export async function prepareTopics(topology: Topology, settings: Settings): Pro
     ...topology.globals.flatMap(({ sources }) => sources.map(({ name }) => name)),
   ];
   const { described, configs } = await whenKnown(client, async () => ({
-    described: await describe(client, [...copied, ...external]),
+    described: await describe(client, [...copied, ...external, ...(letterTopic ? [letterTopic.name] : [])]),
     configs: await configsOf(client, copied),
   }));
   reject(
@@ -150,6 +154,7 @@ export async function prepareTopics(topology: Topology, settings: Settings): Pro
     firstPartitionCount,
     recreatedAtMs,
     revision,
+    letterTopic,
     // Without ids, a topic's id is its name. A reset or a new changelog then shows only in a new manifest.
     logId: (name) => (topic(name).topicId === name ? `${name}@${writtenMs}` : topic(name).topicId),
     codecs: { sinkCodecs, warnOfFrame: frameWarning(client.ports.logger.child({ applicationId })) },

@@ -15,8 +15,7 @@ import type { TopicRef } from '../task/topic-ref.ts';
 import type { Subtopology } from '../topology/topology.ts';
 import { badRecordHandler } from './bad-records.ts';
 import type { Context } from './context.ts';
-import { noteDropped } from './dropped-records.ts';
-import { letterOf } from './letter.ts';
+import { copyOfDropped, noteDropped } from './dropped-records.ts';
 import { decodeMetadata, encodeMetadata } from './offset-metadata.ts';
 import { SourceHistory } from './source-history.ts';
 import { SourceQueue } from './source-queue.ts';
@@ -296,7 +295,7 @@ export class RunningTask {
   }
 
   #dropped(record: DroppedRecord): void {
-    const { step, reason, input } = record;
+    const { reason, input } = record;
     const { settings, clock } = this.#context;
     const { dropped } = present(
       this.#queues.find(({ topic }) => topic === input?.topic) ?? this.#queues[0],
@@ -304,8 +303,7 @@ export class RunningTask {
     );
     dropped.set(reason, (dropped.get(reason) ?? 0) + 1);
     noteDropped(this.#context, record);
-    if (settings.droppedTopic !== undefined)
-      this.#add(settings.droppedTopic, letterOf(input, '__streams.dropped', { reason, step }, clock.wallMs()));
+    if (settings.droppedTopic !== undefined) this.#add(settings.droppedTopic, copyOfDropped(record, clock.wallMs()));
   }
 
   #send(sink: TopicRef, output: Output): void {

@@ -44,6 +44,8 @@ export class Writer {
   #topics: string[] = [];
   #records: ProducerRecord[] = [];
   #backlogBytes = 0;
+  /** Dead letters in the backlog. */
+  #letterCount = 0;
   #ends = new Map<string, Map<number, Written>>();
 
   constructor(context: Context) {
@@ -55,6 +57,7 @@ export class Writer {
   }
 
   add(topic: string, record: ProducerRecord): void {
+    if (topic === this.#context.settings.deadLetterTopic) this.#letterCount++;
     this.#topics.push(topic);
     this.#records.push(record);
     this.#backlogBytes += RECORD_OVERHEAD_BYTES + (record.key?.length ?? 0) + (record.value?.length ?? 0);
@@ -63,8 +66,9 @@ export class Writer {
   /** Passes the backlog to the producer. Waits while its buffer is full. @throws MoldauError */
   async send(): Promise<void> {
     if (this.#records.length === 0) return;
-    const [topics, records] = [this.#topics, this.#records];
+    const [topics, records, letterCount] = [this.#topics, this.#records, this.#letterCount];
     this.#clear();
+    if (letterCount > 0) await this.#context.plan.letterTopic?.admit(letterCount);
     const sink = this.#isTransactional ? (await this.#begin()).transaction : present(this.#producer, 'a producer');
     for (let sent = enqueueFrom(0, sink, topics, records); sent < records.length; ) {
       await sink.ready();
@@ -140,6 +144,7 @@ export class Writer {
     this.#topics = [];
     this.#records = [];
     this.#backlogBytes = 0;
+    this.#letterCount = 0;
   }
 
   async #begin(): Promise<OpenTransaction> {

@@ -79,10 +79,11 @@ describe('bad records', () => {
     const headers = letters[0]?.headers.map(({ name, value }) => [name, utf8Decode(value ?? new Uint8Array())]);
     expect(Object.fromEntries(headers ?? [])).toMatchObject({
       own: 'x',
-      '__streams.errors.exception': 'SyntaxError',
-      '__streams.errors.topic': 'words',
-      '__streams.errors.partition': '1',
-      '__streams.errors.offset': '1',
+      '__dlq.errors.message': expect.stringContaining('not valid JSON'),
+      '__dlq.errors.topic': 'words',
+      '__dlq.errors.partition': '1',
+      '__dlq.errors.offset': '1',
+      '__dlq.errors.group': 'app',
     });
     expect(metric(app, 'bad_records_total')).toBe(1);
   });

@@ -115,7 +115,7 @@ test('time plan: a topology without a step that waits follows no time', () => {
 });
 
 test('offset metadata: a sample, of which older versions read the stream time', () => {
-  const text = 'streamTimeMs=1700 timeMs=-1 setBackMs=3 to.1x9f=1500 late=2 no-key=1';
+  const text = 'streamTimeMs=1700 timeMs=-1 setBackMs=3 to.1x9f=1500 late=2 no-key=1 moldau.addresses=1';
   const metadata = {
     streamTimeMs: 1_700,
     timeMs: -1,
@@ -131,7 +131,7 @@ test('offset metadata: a sample, of which older versions read the stream time', 
 });
 
 test('offset metadata: it has the history of the source of a table', () => {
-  const text = 'streamTimeMs=5 cleanOffset=50 currentAtMs=1000 missedDeletionsAtMs=2000';
+  const text = 'streamTimeMs=5 cleanOffset=50 currentAtMs=1000 missedDeletionsAtMs=2000 moldau.addresses=1';
   expect(decodeMetadata(text)).toMatchObject({ cleanOffset: 50, currentAtMs: 1_000, missedDeletionsAtMs: 2_000 });
   expect(encodeMetadata(decodeMetadata(text))).toBe(text);
 });

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { streams, string } from '../../src/index.ts';
-import { letterOf } from '../../src/runtime/letter.ts';
+import { copyOfDropped } from '../../src/runtime/dropped-records.ts';
 import { stage, until, WORDS } from '../runtime/stage.ts';
 
 const NOW_MS = 1_800_000_000_000;
@@ -12,10 +12,13 @@ test.each([
   ['the present', NOW_MS, NOW_MS],
   ['microseconds', NOW_MS * 1000, undefined],
   ['nanoseconds', NOW_MS * 1_000_000, undefined],
-])('odd timestamps: a letter has that of its record only if a topic accepts it: %s', (_, timestamp, expected) => {
-  const input = { topic: 't', partition: 0, offset: 0n, timestamp, key: null, value: null, headers: [] };
-  expect(letterOf(input, 'prefix', {}, NOW_MS).timestamp).toBe(expected);
-});
+])(
+  'odd timestamps: the copy of a dropped record has its timestamp only if a topic accepts it: %s',
+  (_, timestamp, expected) => {
+    const input = { topic: 't', partition: 0, offset: 0n, timestamp, key: null, value: null, headers: [] };
+    expect(copyOfDropped({ input, step: 'window', reason: 'late' }, NOW_MS).timestamp).toBe(expected);
+  },
+);
 
 test('odd timestamps: what a source has accepted passes a repartition topic', async () => {
   const on = await stage({ partitions: 1 });

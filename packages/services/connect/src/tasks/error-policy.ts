@@ -1,10 +1,11 @@
 /** What the settings `errors.*` do with a bad record (KIP-298). */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { utf8Encode } from '@moldau/base';
-import type { Client, RecordHeader } from '@moldau/client';
-import { createTopicIfMissing, letterTimestamp } from '@moldau/client/parts';
+import { type Client, LetterTopic, type RecordHeader } from '@moldau/client';
+import { factsOfFailure, withDeadLetterFacts } from '@moldau/client/parts';
 import type { Origin } from '../data/record.ts';
 import type { CommonSettings } from '../worker/connector-settings.ts';
+import { sinkGroup } from '../worker/validation.ts';
 import type { TaskSpec } from './messages.ts';
 import type { OutgoingRecord, Pipeline, Step } from './pipeline.ts';
 import { isDependencyError, isTransient, retryBackoffMs } from './retries.ts';
@@ -27,6 +28,7 @@ export class ErrorPolicy {
   readonly #spec: TaskSpec;
   readonly #settings: CommonSettings;
   readonly #link: WorkerLink;
+  #letterTopic: LetterTopic | undefined;
 
   constructor(spec: TaskSpec, settings: CommonSettings, link: WorkerLink) {
     this.deadLetterTopic = settings['errors.deadletterqueue.topic.name'];
@@ -39,7 +41,12 @@ export class ErrorPolicy {
   async createTopic(client: Client): Promise<void> {
     const replicas = this.#settings['errors.deadletterqueue.topic.replication.factor'];
     const topic = { name: this.deadLetterTopic, partitions: 1, replicationFactor: replicas > 0 ? replicas : undefined };
-    if (topic.name !== '') await createTopicIfMissing(client, topic);
+    if (topic.name !== '') this.#letterTopic = await LetterTopic.open(client, topic);
+  }
+
+  /** Resolves if the dead-letter topic has room for so many letters. @throws MoldauError */
+  async admitLetters(count: number): Promise<void> {
+    if (count > 0) await this.#letterTopic?.admit(count);
   }
 
   /**
@@ -89,13 +96,18 @@ export class ErrorPolicy {
 
   /** Returns the dead letter for a record with these bytes. */
   deadLetter(bytes: Pick<OutgoingRecord, 'key' | 'value' | 'headers' | 'timestamp'>, failure: Failure): OutgoingRecord {
-    const { key, value, headers = [] } = bytes;
-    const timestamp = letterTimestamp(bytes.timestamp, Date.now());
-    const reason = this.#settings['errors.deadletterqueue.context.headers.enable'] ? this.#headers(failure) : [];
-    return { topic: this.deadLetterTopic, key, value, timestamp, headers: [...headers, ...reason] };
+    const { key, value, headers = [], timestamp = -1 } = bytes;
+    const { stage, plugin, error, origin } = failure;
+    const facts = factsOfFailure(origin && { ...origin, timestamp }, {
+      group: sinkGroup(this.#spec.connector, this.#spec.config),
+      message: this.#link.hide(String(error)),
+      step: `${stage} ${plugin}`,
+    });
+    const ofKafka = this.#settings['errors.deadletterqueue.context.headers.enable'] ? this.#kafkaHeaders(failure) : [];
+    return { topic: this.deadLetterTopic, key, value, headers: withDeadLetterFacts([...headers, ...ofKafka], facts) };
   }
 
-  #headers({ stage, plugin, error, origin }: Failure): RecordHeader[] {
+  #kafkaHeaders({ stage, plugin, error, origin }: Failure): RecordHeader[] {
     const message = this.#link.hide(error instanceof Error ? error.message : String(error));
     return Object.entries({
       ...origin,

@@ -410,7 +410,8 @@ export class SinkRun {
     if (errors.deadLetterTopic === '') return;
     if (message === undefined) throw new Error('reject needs a record with the `origin` object that put has received');
     const letter = errors.deadLetter(message, failure);
-    const sent: Promise<void> = this.#deadLetterProducer.send(letter.topic, letter).then(() => {
+    const sent: Promise<void> = errors.admitLetters(1).then(async () => {
+      await this.#deadLetterProducer.send(letter.topic, letter);
       link.counters.dead_letters++;
       this.#deadLetters.delete(sent);
     });

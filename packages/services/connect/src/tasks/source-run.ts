@@ -5,6 +5,7 @@
 import { setImmediate as nextTurn, setTimeout as sleep } from 'node:timers/promises';
 import { present, utf8Encode } from '@moldau/base';
 import { MoldauError, type Producer, type ProducerRecord } from '@moldau/client';
+import { stringifyJson } from '../data/json-writer.ts';
 import type { ConnectRecord } from '../data/record.ts';
 import type { ConfigOf } from '../sdk/config.ts';
 import type { JsonObject, SourceBatch, SourceConnector } from '../sdk/connector.ts';
@@ -127,6 +128,7 @@ export class SourceRun {
   async #convert(batch: SourceBatch): Promise<void> {
     const { spec, link, pipeline, errors } = this.#attempt;
     const records: OutgoingRecord[] = [];
+    const letters: OutgoingRecord[] = [];
     const originals = batch.onRefused && new Map<OutgoingRecord, ConnectRecord>();
     link.counters.records_read += batch.records.length;
     await errors.each(batch.records, pipeline, {
@@ -136,8 +138,15 @@ export class SourceRun {
         records.push(record);
         originals?.set(record, original);
       },
-      onFailure: (content, step) => errors.note({ ...step, content }),
+      onFailure: (content, step) => {
+        const failure = { ...step, content };
+        errors.note(failure);
+        if (errors.deadLetterTopic === '') return;
+        const { topic, key = null, value } = content;
+        letters.push(errors.deadLetter({ value: utf8Encode(stringifyJson({ topic, key, value })) }, failure));
+      },
     });
+    if (letters.length > 0) this.#push({ records: letters, offsets: [] });
     const offsets = (batch.offsets ?? []).map(({ partition, offset }) => {
       const key = offsetKey(spec.connector, partition);
       return [key, logRecord(key, offset)] as const;
@@ -266,10 +275,12 @@ export class SourceRun {
     offsets: readonly ProducerRecord[],
     jobs: ReadonlySet<OutgoingRecord>,
   ): Promise<void> {
-    const { spec, link } = this.#attempt;
+    const { spec, link, errors } = this.#attempt;
     const producer = this.#producer;
     const offsetsTopic = workerTopics(spec.groupId).offsets;
     const rejected = new Set<OutgoingRecord>();
+    const letters: OutgoingRecord[] = [];
+    await errors.admitLetters(records.filter(({ topic }) => topic === errors.deadLetterTopic).length);
     if (spec.transactionalId !== undefined) {
       await Promise.all([...jobs].map((job) => this.#plainProducer().send(job.topic, job)));
       const others = jobs.size > 0 ? records.filter((record) => !jobs.has(record)) : records;
@@ -280,13 +291,15 @@ export class SourceRun {
     } else {
       const send = (record: OutgoingRecord): Promise<unknown> =>
         producer.send(record.topic, record).catch((error: unknown) => {
-          this.#tolerate(record, error);
+          letters.push(...this.#tolerate(record, error));
           rejected.add(record);
         });
       await Promise.all(records.map(send));
+      await errors.admitLetters(letters.length);
+      await Promise.all(letters.map(send));
       await Promise.all(offsets.map((offset) => producer.send(offsetsTopic, offset)));
     }
-    this.#countWritten(records.filter((record) => !rejected.has(record)));
+    this.#countWritten([...records.filter((record) => !rejected.has(record)), ...letters]);
     link.counters.commits++;
   }
 
@@ -305,12 +318,14 @@ export class SourceRun {
     return this.#jobProducer;
   }
 
-  /** Throws the error of a send, unless it concerns this record alone and errors are tolerated. */
-  #tolerate(record: OutgoingRecord, error: unknown): void {
+  /** Throws the error of a send, unless it concerns this record alone and errors are tolerated. Returns its dead letter, if any. */
+  #tolerate(record: OutgoingRecord, error: unknown): OutgoingRecord[] {
     const { errors } = this.#attempt;
     if (!(error instanceof MoldauError && BAD_RECORD.has(error.code))) throw error;
-    errors.note({ stage: 'KAFKA_PRODUCE', plugin: this.#connector.name, error, content: record.value });
+    const failure = { stage: 'KAFKA_PRODUCE', plugin: this.#connector.name, error, content: record.value } as const;
+    errors.note(failure);
     if (!errors.isTolerant || record.topic === errors.deadLetterTopic) throw error;
+    return errors.deadLetterTopic === '' ? [] : [errors.deadLetter(record, failure)];
   }
 }
 

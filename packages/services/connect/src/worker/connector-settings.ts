@@ -84,7 +84,7 @@ export const COMMON_FIELDS: Fields<{
   ),
   'errors.deadletterqueue.context.headers.enable': field.boolean({
     ...errors,
-    doc: 'Adds the headers `__connect.errors.*` with the reason.',
+    doc: 'Also gives the letters the headers `__connect.errors.*`, for tools of Kafka Connect.',
     default: false,
   }),
 };

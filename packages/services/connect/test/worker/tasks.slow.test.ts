@@ -77,19 +77,58 @@ describe.concurrent('source task', () => {
     await expectNumbers(client, 'b', { parts: 2 });
   });
 
-  test('without transactions it skips what is tolerated, and keeps rejected input', async () => {
+  test('without transactions it skips what is tolerated', async () => {
     const config = { 'connector.class': 'Numbers', topic: 'c', 'bad.at': 6, 'exactly.once.support': 'disabled' };
-    await rig.put('c', { ...config, ...deadLetters('c-dead') });
+    await rig.put('c', { ...config, 'errors.tolerance': 'all' });
     await rig.offsets('c', { next: 10 });
     expect(await readAll(client, 'c')).toHaveLength(9);
-    expect(await readAll(client, 'c-dead')).toMatchObject([
-      { value: 'unreadable', headers: { '__connect.errors.stage': 'TASK_POLL' } },
-    ]);
     await eventually(async () => expect(await rig.metric('record_errors_total', 'c')).toBe(2));
+  });
+
+  test('with a dead-letter topic it keeps rejected input, and fails at a record that fits no topic', async () => {
+    const config = { 'connector.class': 'Numbers', topic: 'big', 'bad.at': 6, 'exactly.once.support': 'disabled' };
+    await rig.put('big', { ...config, ...deadLetters('big-dead') });
+    await rig.tasks('big', 'FAILED');
+    expect(await readAll(client, 'big-dead')).toMatchObject([
+      { value: 'unreadable', headers: { '__connect.errors.stage': 'TASK_POLL', '__dlq.errors.topic': '' } },
+    ]);
+  });
+
+  test('a record that its converter rejects becomes a dead letter, in a topic without retention', async () => {
+    await rig.put('unfit', {
+      'connector.class': 'Numbers',
+      topic: 'unfit',
+      count: 1,
+      'value.converter': 'IntegerConverter',
+      'errors.tolerance': 'all',
+      'errors.deadletterqueue.topic.name': 'unfit-dead',
+    });
+    await rig.offsets('unfit', { next: 1 });
+    expect(await readAll(client, 'unfit-dead')).toMatchObject([
+      { value: '{"topic":"unfit","key":null,"value":"0:0"}', headers: { '__dlq.errors.group': 'connect-unfit' } },
+    ]);
+    const [configs] = await client.admin().describeConfigs([{ type: 'topic', name: 'unfit-dead' }]);
+    expect(configs?.entries).toContainEqual(expect.objectContaining({ name: 'retention.ms', value: '-1' }));
   });
 });
 
 describe.concurrent('sink task', () => {
+  test('it passes over the letter of another group, and its offsets say so', async () => {
+    await write(client, 'addressed', 'first');
+    await using producer = client.producer({ value: string() });
+    for (const group of ['shipping', 'connect-addressed'])
+      await producer.send('addressed', {
+        value: group,
+        headers: { '__job.group': group, '__job.resent': 'addressed' },
+      });
+    await rig.put('addressed', { ...sink, topics: 'addressed' });
+    await rig.offsets('addressed', { kafka_offset: 3 });
+    await eventually(() => expect(told('addressed')).toEqual(['addressed first', 'addressed connect-addressed']));
+    expect(await client.admin().listGroupOffsets('connect-addressed')).toMatchObject([
+      { metadata: expect.stringMatching(/ moldau\.addresses=1$/) },
+    ]);
+  });
+
   test('it retries, drops, sends dead letters with their reason, and starts again after an outage', async () => {
     await write(client, 'd-1', '"outage"', '{', '"reject"', '"slow"', '"drop"');
     await write(client, 'not-d-1', '"other"');
@@ -110,6 +149,14 @@ describe.concurrent('sink task', () => {
     // The outage repeats the first one.
     expect(letters.map(({ value }) => value)).toEqual(['{', '{', '"reject"']);
     expect(letters[0]?.headers).toEqual({
+      '__dlq.errors.topic': 'd-1',
+      '__dlq.errors.partition': '0',
+      '__dlq.errors.offset': '1',
+      '__dlq.errors.group': 'connect-d',
+      '__dlq.errors.delivery.count': '1',
+      '__dlq.errors.message': expect.stringMatching(/^DataError: .*JSON/),
+      '__dlq.errors.timestamp': expect.stringMatching(/^\d+$/),
+      '__dlq.errors.step': 'VALUE_CONVERTER org.apache.kafka.connect.json.JsonConverter',
       '__connect.errors.topic': 'd-1',
       '__connect.errors.partition': '0',
       '__connect.errors.offset': '1',

@@ -19,7 +19,7 @@ interface SendBackProps {
 }
 
 /**
- * The dialog that sends dead letters back to the queue's topic. It first says which other readers will get them too.
+ * The dialog that sends dead letters back to the queue's topic. It refuses if other readers would get them too.
  */
 export function SendBack({ queue, list, letter, onClose }: SendBackProps) {
   const others = useLoad(`readers beside ${queue.queue_id}`, () => otherReaders(queue, list), 0);
@@ -46,7 +46,7 @@ export function SendBack({ queue, list, letter, onClose }: SendBackProps) {
     <FormDialog
       title={`Send ${what} back?`}
       submit="Send back"
-      disabled={(others.data ?? others.error) === undefined}
+      disabled={(others.data ?? others.error) === undefined || (others.data?.names.length ?? 0) > 0}
       onSubmit={resend}
       onClose={onClose}
     >
@@ -59,12 +59,11 @@ export function SendBack({ queue, list, letter, onClose }: SendBackProps) {
         {({ names, isWhole }) => (
           <Note tone={names.length === 0 && isWhole ? 'plain' : 'warn'}>
             <strong>
-              {queue.is_declared
-                ? 'No other queue gets it, but consumers of the topic get it a second time.'
-                : 'Every other reader of the topic gets it a second time.'}
+              {names.length === 0
+                ? 'Only this queue gets it.'
+                : 'These groups would get it a second time. Choose where it goes with moldau dead-letter resend --to.'}
             </strong>{' '}
-            {names.length === 0 && isWhole && 'You can see no such group.'}
-            {!isWhole && 'Not all of them are known right now.'}
+            {!isWhole && 'Not all groups of the topic are known right now.'}
             {names.slice(0, READERS_NAMED_MAX).map((name) => (
               <p key={name}>
                 <Name>{name}</Name>

@@ -1,10 +1,11 @@
 import { setImmediate } from 'node:timers/promises';
 import type { AbortSignalLike } from '@moldau/base';
-import type { Client, Message, PartitionName } from '@moldau/client';
+import type { Client, Message, PartitionName, RecordHeader } from '@moldau/client';
 import { abortable } from '@moldau/client/parts';
 import { carriedJobId, type DeadLetterFacts, deadLetterFacts, withDeadLetterFacts } from '@moldau/records';
 import { FilterFailure } from '../scan/filter/filter-record.ts';
 import { type FilterBudget, messageFilter } from '../scan/filter/message-filter.ts';
+import { isOfOtherFormat, otherFactsOf } from './other-formats.ts';
 import type { LetterFilter, ResentRange } from './resent-ranges.ts';
 
 /** The offsets `[start, end)` of a partition whose log starts at `first`. */
@@ -28,6 +29,7 @@ interface Selection {
 
 export interface Letter {
   readonly message: Message;
+  /** The topic is empty if the input was no record of one, as in a source connector. */
   readonly facts: DeadLetterFacts & { readonly topic: string };
 }
 
@@ -108,8 +110,8 @@ export class Letters {
   }
 
   async #select(message: Message): Promise<Letter | undefined> {
-    const { topic, ...facts } = deadLetterFacts(message.headers);
-    if (topic === undefined) return this.#skip('no dead letter of a worker or of consumer.run');
+    const { topic, ...facts } = factsOf(message);
+    if (topic === undefined) return this.#skip('no dead letter');
     if (this.origins.size < ORIGINS_MAX) this.origins.add(topic);
     const letter = { message, facts: { ...facts, topic } };
     const verdict = await this.#judge(letter);
@@ -131,6 +133,17 @@ export class Letters {
   }
 }
 
+/** Returns what a letter of any format says. The topic is undefined if the record is no letter. */
+export function factsOf(message: Message): DeadLetterFacts {
+  const facts = deadLetterFacts(message.headers);
+  return facts.topic === undefined ? (otherFactsOf(message) ?? facts) : facts;
+}
+
+/** Returns the headers that the record of a letter had. */
+export function ownHeaders({ message }: Letter): RecordHeader[] {
+  return withDeadLetterFacts(message.headers, {}).filter((header) => !isOfOtherFormat(header));
+}
+
 /** Returns the id that the job had in its queue: the one that the letter carries, or else `@PARTITION:OFFSET`. null if the letter tells neither. */
 export function jobIdOfLetter(
   { message, facts: { topic, group = '', partition, offset } }: Letter,
@@ -144,9 +157,9 @@ export function jobIdOfLetter(
 }
 
 /** A group copies records only if it is told so. A letter without key and value can be no more than a reference. */
-export function hasRecord({ message: { key, value, headers }, facts }: Letter): boolean {
-  if (facts['content.missing'] !== undefined) return false;
-  return key !== null || value !== null || withDeadLetterFacts(headers, {}).length > 0;
+export function hasRecord(letter: Letter): boolean {
+  if (letter.facts['content.missing'] !== undefined) return false;
+  return letter.message.key !== null || letter.message.value !== null || ownHeaders(letter).length > 0;
 }
 
 /** @throws FilterFailure */

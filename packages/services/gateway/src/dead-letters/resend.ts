@@ -1,17 +1,18 @@
-import { type AbortSignalLike, utf8DecodeLossy, utf8Encode } from '@moldau/base';
+import type { AbortSignalLike } from '@moldau/base';
 import { type Client, MoldauError, type OffsetAndMetadata, type Producer, type ProducerRecord } from '@moldau/client';
 import { abortable, groupCommitter, partsOf } from '@moldau/client/parts';
 import {
   DELIVER_AFTER,
   DELIVER_AT,
-  JOB_GROUP,
   JOB_ID,
   JOB_RESENT,
+  letterTimestamp,
   resentGroupOf,
-  withDeadLetterFacts,
+  withAddress,
+  withoutAddress,
 } from '@moldau/records';
 import { epochEnds, type Position } from '../consume/position.ts';
-import { hasRecord, type Letter, type Letters, type Place } from './letters.ts';
+import { hasRecord, type Letter, type Letters, ownHeaders, type Place } from './letters.ts';
 import { withRange, writeRanges } from './resent-ranges.ts';
 
 /** Letters and bytes that are sent before the progress is stored. At most these are doubled after a failure. */
@@ -80,27 +81,30 @@ export async function openSender(client: Client, topic: string, signal: AbortSig
   };
 }
 
+/** Where a letter goes. */
+export interface Destination {
+  readonly topic: string;
+  /** The only group that gets it; null for all. */
+  readonly addressee: string | null;
+}
+
 interface Targets {
-  /** Default: the topic that each letter came from. */
-  readonly to?: string | undefined;
+  readonly destinationOf: (letter: Letter) => Destination;
   /** Of the topics that may get letters. */
   readonly partitionCounts: ReadonlyMap<string, number>;
-  /** The declared queues of each of these topics. */
-  readonly declared: ReadonlyMap<string, readonly string[]>;
 }
 
 /** Sends letters back in steps, and yields the number of each step when it is stored. @throws MoldauError */
 export function resend(
   found: Letters,
   sender: LetterSender,
-  { to, partitionCounts, declared }: Targets,
+  { destinationOf, partitionCounts }: Targets,
 ): AsyncGenerator<number> {
   return settle(found, sender, (letter) => {
-    const topic = to ?? letter.facts.topic;
-    const partitionCount = partitionCounts.get(topic);
-    const addressee = addresseeOf(letter, topic, declared.get(topic) ?? []);
+    const destination = destinationOf(letter);
+    const partitionCount = partitionCounts.get(destination.topic);
     if (partitionCount !== undefined)
-      return [topic, recordOf(letter, to === undefined ? partitionCount : 0, addressee)] as const;
+      return [destination.topic, recordOf(letter, destination, partitionCount)] as const;
     const { partition, offset } = letter.message;
     throw new MoldauError(
       'INVALID_REQUEST',
@@ -167,30 +171,24 @@ interface Step {
   bytes: number;
 }
 
-/** Returns the only share group that is to get a letter in a topic with these declared queues; null for all. */
-export function addresseeOf({ message, facts }: Letter, topic: string, declared: readonly string[]): string | null {
-  if (facts.group !== undefined && declared.includes(facts.group)) return facts.group;
-  const before = message.headers.findLast(({ name }) => name === JOB_GROUP)?.value;
-  // In another topic, the old header would hide the job from all workers.
-  if (topic !== facts.topic || !before?.length) return null;
-  // A consumer group can fail at the job of a queue. With the old header that queue would run it again, and with none all would.
-  return facts.group ?? utf8DecodeLossy(before);
+/** Returns the partition to which a letter returns in this topic; undefined if its key decides. */
+export function partitionIn(topic: string, { facts }: Letter): number | undefined {
+  return topic === facts.topic && /^\d+$/.test(facts.partition ?? '') ? Number(facts.partition) : undefined;
 }
 
-/** Returns the record as it was sent, but without its delay, which has passed. It keeps a partition below `partitionCount`. */
-function recordOf(
-  { message: { key, value, headers }, facts }: Letter,
-  partitionCount: number,
-  addressee: string | null,
-): ProducerRecord {
-  const own = withDeadLetterFacts(headers, {}).filter(
-    ({ name }) => name !== DELIVER_AT && name !== DELIVER_AFTER && name !== JOB_GROUP,
-  );
-  if (addressee !== null) own.push({ name: JOB_GROUP, value: utf8Encode(addressee) });
-  const has = (header: string): boolean => own.some(({ name }) => name === header);
-  // A declared queue would drop the job as a duplicate of its first run, and refuse it at its limit of failed jobs.
-  if ((has(JOB_ID) || (addressee !== null && addressee === facts.group)) && !has(JOB_RESENT))
-    own.push({ name: JOB_RESENT, value: new Uint8Array() });
-  const partition = /^\d+$/.test(facts.partition ?? '') ? Number(facts.partition) : partitionCount;
-  return { key, value, headers: own, partition: partition < partitionCount ? partition : undefined };
+/** Returns the record as it was sent, but without its delay, which has passed. */
+function recordOf(letter: Letter, { topic, addressee }: Destination, partitionCount: number): ProducerRecord {
+  const { key, value } = letter.message;
+  const own = withoutAddress(ownHeaders(letter)).filter(({ name }) => name !== DELIVER_AT && name !== DELIVER_AFTER);
+  // A declared queue would drop the job as a duplicate of its first run. An address has that header too.
+  if (own.some(({ name }) => name === JOB_ID)) own.push({ name: JOB_RESENT, value: new Uint8Array() });
+  const partition = partitionIn(topic, letter) ?? partitionCount;
+  return {
+    key,
+    value,
+    headers: addressee === null ? own : withAddress(own, { topic, group: addressee }),
+    // Windows and joins go by it.
+    timestamp: letterTimestamp(Number(letter.facts.timestamp || Number.NaN), Date.now()),
+    partition: partition < partitionCount ? partition : undefined,
+  };
 }

@@ -1,10 +1,10 @@
 import type { Call } from '@moldau/admin-plans';
-import { type AbortSignalLike, letterTopicsOf } from '@moldau/base';
+import type { AbortSignalLike } from '@moldau/base';
 import { type Client, MoldauError } from '@moldau/client';
 import { partsOf, queueRecords } from '@moldau/client/parts';
-import { deadLetterFacts, type SettledTally, tallyKey } from '@moldau/records';
+import { type SettledTally, tallyKey } from '@moldau/records';
 import type { FilterBudget } from '../scan/filter/message-filter.ts';
-import { Letters, type Place } from './letters.ts';
+import { factsOf, Letters, type Place } from './letters.ts';
 import type { LetterSender } from './resend.ts';
 import { type ResentRange, readRanges, withTally, writeRanges } from './resent-ranges.ts';
 
@@ -16,34 +16,22 @@ interface KeptRecord {
   readonly offset: bigint;
 }
 
-/** What the declarations on the topics of some letters say. */
-interface LetterQueues {
-  /** Whether a queue keeps its failed jobs in the dead-letter topic, which then has no retention. */
-  keepsFailed: boolean;
-  /** The topics whose declarations the caller may not read. */
-  readonly hidden: string[];
-  readonly deleted: Record<'topic' | 'group', string>[];
-}
-
-/** Asks for each topic alone, so that one that is denied hides no other. @throws MoldauError */
-export async function queuesOfLetters(
+/** Returns the deleted queues of those topics whose declarations the caller may read. @throws MoldauError */
+export async function deletedQueues(
   client: Client,
-  letterTopic: string,
-  jobTopics: Iterable<string>,
+  topics: Iterable<string>,
   call: Call,
-): Promise<LetterQueues> {
-  const found: LetterQueues = { keepsFailed: false, hidden: [], deleted: [] };
-  for (const topic of jobTopics) {
+): Promise<Record<'topic' | 'group', string>[]> {
+  const found: Record<'topic' | 'group', string>[] = [];
+  // Each topic alone, so that one that is denied hides no other.
+  for (const topic of topics) {
     try {
-      for (const { record } of await queueRecords(partsOf(client), [topic], call)) {
-        if (record.isDeleted) found.deleted.push({ topic, group: record.name });
-        else found.keepsFailed ||= record.keepsFailed && letterTopicsOf(record).includes(letterTopic);
-      }
+      for (const { record } of await queueRecords(partsOf(client), [topic], call))
+        if (record.isDeleted) found.push({ topic, group: record.name });
     } catch (error) {
       const code = error instanceof MoldauError ? error.code : undefined;
       if (code === 'UNSUPPORTED_VERSION') break;
       if (code !== 'TOPIC_AUTHORIZATION_FAILED') throw error;
-      found.hidden.push(topic);
     }
   }
   return found;
@@ -52,8 +40,6 @@ export async function queuesOfLetters(
 interface Clearing {
   readonly topic: string;
   readonly places: readonly Place[];
-  /** False if the letters are only counted. */
-  readonly deletes: boolean;
   readonly signal: AbortSignalLike;
   readonly budget?: FilterBudget;
 }
@@ -67,7 +53,7 @@ interface Clearing {
 export async function clearSettled(
   client: Client,
   sender: LetterSender,
-  { topic, places, deletes, ...limits }: Clearing,
+  { topic, places, ...limits }: Clearing,
   call: Call,
 ): Promise<KeptRecord[]> {
   const resent = await readRanges(client, topic, places, call);
@@ -79,15 +65,16 @@ export async function clearSettled(
     const { partition, first } = place;
     const ranges = resent.get(partition) ?? [];
     if (!ranges.some(({ end }) => end > first)) continue;
-    const offset = deletes ? await settledEnd(unsettledIn([{ ...place, start: first }]), first) : first;
+    const offset = await settledEnd(unsettledIn([{ ...place, start: first }]), first);
     if (offset > first) failure ??= await deleteBefore(client, { topic, partition, offset }, call);
     const start = failure === undefined ? offset : first;
     const tally = await tallyOf(unsettledIn(coveredParts({ ...place, start }, ranges)), Number(start));
     if ((tally ?? ranges[0]?.tally) !== undefined)
       await writeRanges((offsets) => sender.step([], offsets), place, withTally(ranges, tally));
-    if (deletes && tally !== undefined) blocked.push({ partition, offset });
+    if (tally !== undefined && failure === undefined) blocked.push({ partition, offset });
   }
-  if (failure !== undefined) throw failure;
+  // A service that cannot delete records leaves them to its retention.
+  if (failure !== undefined && failure.code !== 'UNSUPPORTED_VERSION') throw failure;
   return blocked;
 }
 
@@ -109,8 +96,7 @@ async function tallyOf(unsettled: Letters, start: number): Promise<SettledTally 
   let last: Pick<SettledTally, 'end' | 'epoch'> | undefined;
   for await (const { letters, messages, end, leaderEpoch } of unsettled.read()) {
     const kept = new Set(letters.map(({ message }) => message));
-    for (const { headers } of messages.filter((message) => !kept.has(message))) {
-      const facts = deadLetterFacts(headers);
+    for (const facts of messages.filter((message) => !kept.has(message)).map(factsOf)) {
       if (facts.topic === undefined) continue;
       const key = tallyKey(facts);
       counts[key] = (counts[key] ?? 0) + 1;
@@ -124,9 +110,7 @@ async function tallyOf(unsettled: Letters, start: number): Promise<SettledTally 
 async function settledEnd(unsettled: Letters, first: bigint): Promise<bigint> {
   let reached = first;
   for await (const { letters, messages, end } of unsettled.read()) {
-    const kept = messages.find(
-      (message) => message === letters[0]?.message || deadLetterFacts(message.headers).topic === undefined,
-    );
+    const kept = messages.find((message) => message === letters[0]?.message || factsOf(message).topic === undefined);
     if (kept !== undefined) return kept.offset;
     if (end > reached) reached = end;
   }
@@ -144,7 +128,7 @@ async function deleteBefore(
     return undefined;
   } catch (cause) {
     if (!(cause instanceof MoldauError)) throw cause;
-    const message = `the letters that were sent back or discarded no longer count as failed jobs, but cannot be deleted (${cause.message}): repeat the command with the right Delete on ${name.topic}`;
+    const message = `the letters that were sent back or discarded are marked as such, but cannot be deleted (${cause.message}): repeat the command with the right Delete on ${name.topic}`;
     return new MoldauError(cause.code, message, { cause });
   }
 }

@@ -6,7 +6,7 @@ import {
   stringifiable,
   warnOfUnknownOptions,
 } from '@moldau/base';
-import type { BatchRecord, RecordData } from '@moldau/records';
+import { addresseeIn, type BatchRecord, type RecordData, withoutAddress } from '@moldau/records';
 import { CALL_OPTIONS, SIGNAL_OPTIONS } from '../base/call-options.ts';
 import { type CloseOptions, checkCloseOptions } from '../base/closing.ts';
 import { errorText, MoldauError } from '../base/errors.ts';
@@ -911,10 +911,19 @@ export class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetCommitter
     }
   }
 
-  /** Returns `stop` if the record waits for an asynchronous validator. @throws MoldauError BAD_RECORD */
-  #decode(reader: PartitionReader, record: BatchRecord, decoder = this.#decoder): Message<K, V> | undefined | 'stop' {
+  /**
+   * Returns `stop` if the record waits for an asynchronous validator, and undefined if it is skipped or is a dead letter
+   * that was sent back to another group.
+   *
+   * @throws MoldauError BAD_RECORD
+   */
+  #decode(reader: PartitionReader, read: BatchRecord, decoder = this.#decoder): Message<K, V> | undefined | 'stop' {
+    const addressee = this.#membership && addresseeIn(reader.topic, read.headers);
+    if (addressee !== undefined && addressee !== this.#group) return undefined;
+    // A handler may pass the headers on, and brokers obey `__job.group` in any topic.
+    const record = addressee === undefined ? read : { ...read, headers: withoutAddress(read.headers) };
     if (this.#fields === undefined) return decodeMessage(decoder, reader, record);
-    const fields = this.#fields.take(reader, record);
+    const fields = this.#fields.take(reader, read);
     return fields === undefined ? 'stop' : decodeMessage(decoder, reader, record, fields);
   }
 

@@ -1,15 +1,20 @@
-import type { AbortSignalLike } from '@moldau/base';
-import { cutError, type RecordData, withDeadLetterFacts } from '@moldau/records';
+import { type AbortSignalLike, present } from '@moldau/base';
+import { factsOfFailure, type RecordData, withDeadLetterFacts } from '@moldau/records';
 import { errorText, MoldauError } from '../base/errors.ts';
 import { abortable } from '../base/waiting.ts';
 import type { LibraryPorts } from '../ports/ports.ts';
 import type { Producer } from '../producer/producer.ts';
 import { CopiedRecord, type Message } from '../records/record.ts';
 
+/** Throws if the dead-letter topic has no room for so many letters. */
+interface LetterBudget {
+  admit(count: number): Promise<void>;
+}
+
 /** The parts of a client that dead letters need. */
 export interface LetterClient {
   readonly ports: LibraryPorts;
-  createTopicIfMissing(name: string): Promise<unknown>;
+  openLetterTopic(name: string): Promise<LetterBudget>;
   producer(): Producer;
 }
 
@@ -28,6 +33,7 @@ export class DeadLetters {
   readonly #topic: string;
   readonly #group: string | undefined;
   #producer: Producer | undefined;
+  #budget: LetterBudget | undefined;
 
   constructor(client: LetterClient, of: { readonly topic: string; readonly group: string | undefined }) {
     this.#client = client;
@@ -37,7 +43,7 @@ export class DeadLetters {
 
   /** Creates the topic, so that a missing right shows at the start and not at the first failure. @throws MoldauError */
   async prepare(signal: AbortSignalLike): Promise<void> {
-    await abortable(this.#client.createTopicIfMissing(this.#topic), signal);
+    this.#budget = await abortable(this.#client.openLetterTopic(this.#topic), signal);
   }
 
   /** Resolves when the letter is acknowledged. @throws MoldauError */
@@ -46,16 +52,15 @@ export class DeadLetters {
     transaction?: { send(topic: string, record: CopiedRecord): Promise<unknown> },
   ): Promise<void> {
     const { topic, partition, offset } = message;
-    const headers = withDeadLetterFacts(bytes.headers, {
-      topic,
-      partition: `${partition}`,
-      offset: `${offset}`,
+    const facts = factsOfFailure(message, {
       group: this.#group,
       'delivery.count': `${attempts}`,
-      message: cutError(errorText(error)),
+      message: errorText(error),
     });
+    const headers = withDeadLetterFacts(bytes.headers, facts);
     const letter = new CopiedRecord({ key: bytes.key, value: bytes.value, headers });
     try {
+      await present(this.#budget, 'a prepared topic').admit(1);
       await (transaction ?? this.#ownProducer()).send(this.#topic, letter);
     } catch (failure) {
       if (!(failure instanceof MoldauError)) throw failure;

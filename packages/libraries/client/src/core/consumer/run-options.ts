@@ -45,7 +45,7 @@ export interface RunOptions {
   /**
    * Topic for records whose handler has thrown after `retries`, and for those that cannot be decoded unless `onBadRecord`
    * is set to `skip` or `raw`. The run copies them there with their errors, and goes on. It creates the topic if it is
-   * missing. Default: none, so that such a record ends the run.
+   * missing, and ends when that is full. Default: none, so that such a record ends the run.
    */
   readonly deadLetterTopic?: string;
   /** Ends the run without an error: it takes no more records, and resolves when the current handlers have finished. */

@@ -56,10 +56,16 @@ describeOnCluster('dead letters of a run', (cluster) => {
       };
       await finish(consumer.run(handle, { ...LETTERS, delivery, retries, signal }));
       expect(handled).toEqual(calls);
-      const origin = { topic: 't', partition: '0', group };
+      const origin = { topic: 't', partition: '0', group, timestamp: expect.stringMatching(/^100[12]$/) };
       expect(await letters()).toEqual([
         { ...origin, value: '13', offset: '1', 'delivery.count': `${retries + 1}`, message: 'RangeError: unlucky' },
-        { ...origin, value: '{', offset: '2', 'delivery.count': '1', message: expect.stringContaining('SyntaxError') },
+        {
+          ...origin,
+          value: '{',
+          offset: '2',
+          'delivery.count': '1',
+          message: expect.stringContaining('not valid JSON'),
+        },
       ]);
     },
   );
@@ -114,7 +120,7 @@ describeOnCluster('dead letters of a run', (cluster) => {
     await cluster.addTopic('t', 1);
     await cluster.addTopic('letters', 1);
     const client = cluster.client();
-    const record = { key: utf8Encode('k'), value: null, headers: { 'deliver-after': 'soon' } };
+    const record = { key: utf8Encode('k'), value: null, timestamp: 7, headers: { 'deliver-after': 'soon' } };
     await client.producer({ onBadDelay: 'send' }).send('t', record);
     const consumer = client.consumer({ assignments: [{ topic: 't', from: 'earliest' }], until: 'end' });
     await consumer.run(() => Promise.reject({ status: 503 }), LETTERS);
@@ -122,7 +128,7 @@ describeOnCluster('dead letters of a run', (cluster) => {
     expect(letter).toMatchObject({ key: record.key, value: null });
     expect(letter?.headers.map(({ name, value }) => `${name}=${value && utf8Decode(value)}`)).toEqual([
       'deliver-after=soon',
-      ...['topic=t', 'partition=0', 'offset=0', 'delivery.count=1', 'message={"status":503}'].map(
+      ...['topic=t', 'partition=0', 'offset=0', 'delivery.count=1', 'message={"status":503}', 'timestamp=7'].map(
         (each) => `__dlq.errors.${each}`,
       ),
     ]);

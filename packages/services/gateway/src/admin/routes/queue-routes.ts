@@ -108,7 +108,7 @@ export function queueRoutes(): Route[] {
         method: 'post',
         path: `${QUEUE}/dead-letters:resend`,
         id: 'resendDeadLetters',
-        summary: 'Send dead letters back to their topic, and name the other groups that get them',
+        summary: 'Send dead letters back to their queue, unless other groups would get them too',
         body: ResendRequest,
         response: ResendResult,
         subject: ({ body }) => body.ranges,

@@ -113,9 +113,10 @@ export const ResendResult = z
   .object({
     sent_count: Long,
     is_transactional: z.boolean(),
-    other_readers: z
-      .object({ consumer_groups: z.array(z.string()), queues: z.array(z.string()), ...gaps })
-      .openapi({ description: 'The groups that get the letters too, as far as the caller may describe them.' }),
+    other_readers: z.object({ consumer_groups: z.array(z.string()), queues: z.array(z.string()), ...gaps }).openapi({
+      description:
+        'The groups that would get the letters too, as far as the caller may describe them. With any, nothing is sent.',
+    }),
     error: z
       .object({ code: z.string(), message: z.string() })
       .nullable()

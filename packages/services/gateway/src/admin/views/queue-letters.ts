@@ -7,14 +7,14 @@ import { cutError, JOB_ID } from '@moldau/records';
 import { hasRecord, jobIdOfLetter, type Letter, Letters, type Place } from '../../dead-letters/letters.ts';
 import { openSender, resend } from '../../dead-letters/resend.ts';
 import { readRanges, resentEnd } from '../../dead-letters/resent-ranges.ts';
-import { clearSettled, queuesOfLetters } from '../../dead-letters/settled-letters.ts';
+import { clearSettled } from '../../dead-letters/settled-letters.ts';
 import type { RecordDecoder } from '../../decode/record-decoder.ts';
 import { PREVIEW } from '../../decode/shapes.ts';
 import { type AdminScope, requireFound } from '../admin-route.ts';
 import { findPartitions } from '../lookups.ts';
 import type { DeadLetter, DeadLetterList, ResendRequest, ResendResult } from '../shapes/queue.ts';
 import { Gaps } from './gaps.ts';
-import { findReaders } from './letter-readers.ts';
+import { describeTarget, LetterReaders } from './letter-readers.ts';
 import { queueConfigs } from './queue-summaries.ts';
 
 /** A list reads so much from the end of the topic. A page asks for it again and again. */
@@ -63,7 +63,7 @@ export async function listLetters(scope: AdminScope, group: string, decoder: Rec
 }
 
 /**
- * Sends letters of a queue back to its topics. A letter that was sent back before stays.
+ * Sends letters of a queue back to it alone, and deletes them. None is sent twice.
  *
  * @param busy the dead-letter topics from which this server is sending
  * @throws MoldauError, HttpError if none was sent
@@ -80,13 +80,19 @@ export async function resendLetters(
   const topic = requireFound(configs?.letterTopic ?? undefined, `queue ${group} keeps no dead letters`);
   const targets = await admin.describeTopics(topicsOf(queue), call);
   const partitionCounts = new Map(targets.map(({ name, partitions }) => [name, partitions.length]));
-  const declared = new Map(queue.declaredTopics.map((name) => [name, [group]]));
   const gaps = new Gaps(call);
-  const deliveries = targets.map(({ name }) => ({ topic: name, group, addressee: declared.has(name) ? group : null }));
-  const { consumerGroups, queues } = (await findReaders(admin, gaps))(deliveries);
+  const deliveries = targets.map(({ name }) => ({ topic: name, group, addressee: group }));
+  const readers = await LetterReaders.find(admin, deliveries, gaps);
+  const { consumerGroups, queues } = readers.others(deliveries);
   const other_readers = { consumer_groups: consumerGroups, queues, gaps: gaps.all };
   const result = { sent_count: 0, is_transactional: false, other_readers };
   if (validate_only) return { ...result, error: null };
+  for (const delivery of deliveries) {
+    const objection = readers.objection(delivery, await describeTarget(admin, delivery.topic, call));
+    if (objection === undefined) continue;
+    const remedy = `Choose where they go with npx moldau dead-letter resend ${topic} --group ${group} --to TOPIC`;
+    throw new HttpError(409, 'RESEND_REFUSED', `${objection}. ${remedy}`);
+  }
   if (busy.has(topic))
     throw new HttpError(
       409,
@@ -107,10 +113,9 @@ export async function resendLetters(
       };
     });
     const letters = new Letters(client, { ...log, places, filter: { group }, signal });
-    for await (const count of resend(letters, sender, { partitionCounts, declared })) result.sent_count += count;
-    const { keepsFailed: deletes, hidden } = await queuesOfLetters(client, topic, queue.declaredTopics, call);
-    if (deletes || hidden.length > 0)
-      await clearSettled(client, sender, { topic, places: log.places, deletes, budget: log.budget, signal }, call);
+    const destinationOf = ({ facts }: Letter) => ({ topic: facts.topic, addressee: group });
+    for await (const count of resend(letters, sender, { destinationOf, partitionCounts })) result.sent_count += count;
+    await clearSettled(client, sender, { topic, places: log.places, budget: log.budget, signal }, call);
   };
   const failure = await unlessRejected(call, inTime(RESEND_MS_MAX, send)).finally(() => busy.delete(topic));
   if (!(failure instanceof MoldauError)) return { ...result, error: null };

@@ -8,7 +8,7 @@ export function addDeadLetter(program: CliCommand): void {
   const letters = program
     .command('dead-letter')
     .alias('dead-letters')
-    .description('records that workers and consumers have given up');
+    .description('records that workers, consumers, streams and connectors have given up');
   const verb = (usage: string, description: string): CliCommand =>
     letters
       .command(usage)
@@ -26,12 +26,13 @@ export function addDeadLetter(program: CliCommand): void {
     READS,
     async (context, topic: string, options) => (await import('./list.ts')).listLetters(context, topic, options),
   );
-  verb('discard <topic>', 'delete letters, so that their jobs never run; shows them, then asks').runs(
+  verb('discard <topic>', 'delete letters, so that their records are never handled; shows them, then asks').runs(
     PREVIEWS,
     async (context, topic: string, options) => (await import('./discard.ts')).discardLetters(context, topic, options),
   );
-  verb('resend <topic>', 'send letters back to the topics that they came from; shows them and who gets them, then asks')
-    .option('--to <topic>', 'send them to this topic instead')
+  verb('resend <topic>', 'send letters back to the groups that have failed, and delete them; shows them, then asks')
+    .option('--to <topic>', 'send them to this topic, also if other groups get them there')
+    .option('--to-group <group>', 'send them to this group instead of the one that has failed')
     .runs(PREVIEWS, async (context, topic: string, options) =>
       (await import('./resend.ts')).resendLetters(context, topic, options),
     );

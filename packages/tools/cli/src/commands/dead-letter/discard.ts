@@ -25,6 +25,6 @@ export async function discardLetters(context: Context, topic: string, options: L
   let discarded = 0;
   for await (const step of discard(new Letters(client, { ...found.selection, resent }), sender)) discarded += step;
   context.note(`discarded ${counted(discarded, 'letter')}`);
-  await clearLetters(context, sender, found, { topic, deletes: true });
+  await clearLetters(context, sender, found, topic);
   return EXIT.done;
 }

@@ -43,17 +43,17 @@ export async function findLetters(context: Context, topic: string, options: Lett
   }
 }
 
-/** Ends the count of the letters that were sent back or discarded, and tells the user of those that cannot be deleted. */
+/** Deletes the letters that were sent back or discarded, and tells the user of those that must stay. */
 export async function clearLetters(
   context: Context,
   sender: LetterSender,
   { selection: { places, signal } }: Letters,
-  of: { readonly topic: string; readonly deletes: boolean },
+  topic: string,
 ): Promise<void> {
-  const kept = await clearSettled(await context.client(), sender, { ...of, places, signal }, context.call);
+  const kept = await clearSettled(await context.client(), sender, { topic, places, signal }, context.call);
   for (const { partition, offset } of kept)
     context.note(
-      `the record at offset ${offset} of partition ${partition} is neither sent back nor discarded: until it is, no later letter is deleted from ${of.topic}`,
+      `the record at offset ${offset} of partition ${partition} is neither sent back nor discarded: until it is, no later letter is deleted from ${topic}`,
     );
 }
 

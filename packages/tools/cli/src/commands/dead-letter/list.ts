@@ -11,7 +11,7 @@ interface Row {
   readonly offset: bigint;
   /** Unix time in ms at which the record was given up. */
   readonly timestamp: number;
-  /** Topic, partition and offset of the record. */
+  /** Topic, partition and offset of the record; empty for the input of a source connector. */
   readonly origin: string;
   readonly jobId: string | null;
   readonly group: string;
@@ -61,7 +61,7 @@ function rowOf(letter: Letter): Row {
     partition,
     offset,
     timestamp,
-    origin: `${facts.topic}/${facts.partition ?? '?'}@${facts.offset ?? '?'}`,
+    origin: facts.topic && `${facts.topic}/${facts.partition ?? '?'}@${facts.offset ?? '?'}`,
     jobId: jobIdOfLetter(letter),
     group: facts.group ?? '',
     attempts: Number(facts['delivery.count']) || 0,

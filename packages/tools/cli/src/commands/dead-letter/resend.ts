@@ -1,14 +1,17 @@
-import { counted } from '@moldau/base';
+import { counted, present } from '@moldau/base';
 import {
-  addresseeOf,
-  declaredQueues,
-  findReaders,
+  type Destination,
+  deletedQueues,
+  describeTarget,
   Gaps,
   hasRecord,
+  type Letter,
+  LetterReaders,
   Letters,
-  type OtherReaders,
+  type LetterTarget,
   openSender,
-  queuesOfLetters,
+  partitionIn,
+  readerNames,
   readRanges,
   resend,
 } from '@moldau/gateway';
@@ -21,14 +24,14 @@ import { rejectQueueName } from './queue-name.ts';
 
 export interface ResendOptions extends LetterOptions {
   readonly to?: string;
+  readonly toGroup?: string;
 }
 
 /** The letters with one target, group and error. */
-interface Pile {
-  readonly topic: string;
+interface Pile extends Destination {
   readonly group: string;
-  /** The only share group that gets them; null for all. */
-  readonly addressee: string | null;
+  /** Where they go; undefined if their keys decide. */
+  partitions?: number[] | undefined;
   readonly error: string;
   letters: number;
   /** Unix ms. */
@@ -56,47 +59,31 @@ const RECORD_PLACE = /(?<=\bthe (?:record|key|value)) at offset \d+(?: of [\w.-]
 export async function resendLetters(context: Context, topic: string, options: ResendOptions): Promise<number> {
   if (options.to === topic) throw usageError('--to names the dead-letter topic itself');
   const found = await findLetters(context, topic, options);
-  const { piles, emptyCount, declared } = await preview(context, found, options);
+  const { piles, emptyCount, targets } = await preview(context, found, options);
   if (found.origins.size === 0) await rejectQueueName(context, topic);
   const client = await context.client();
-  const { keepsFailed: deletes, hidden, deleted } = await queuesOfLetters(client, topic, found.origins, context.call);
-  // A client of 0.2 can list a deleted queue again.
-  const gone = deleted.filter((queue) => declared.get(queue.topic)?.includes(queue.group) === false);
-  const orphan = piles.find((pile) => gone.some((queue) => queue.topic === pile.topic && queue.group === pile.group));
-  if (orphan !== undefined && options.to === undefined)
-    throw usageError(
-      `queue ${orphan.group} was deleted, so its jobs would run in other queues or in none: declare it again, discard its letters, or choose with --group or --to`,
-    );
+  // A missing topic shows before anything is sent.
+  const described = targets.size === 0 ? [] : await client.admin().describeTopics([...targets.keys()], context.call);
   if (piles.length === 0) await context.show({ kind: KIND, items: [], columns: PILE });
-  else await showWithReaders(context, piles);
+  else await showAndCheck(context, piles, targets, options);
   noteSkipped(context, found);
   if (emptyCount > 0) {
     const message = `${counted(emptyCount, 'letter')} without the record cannot be sent back`;
-    const hint = `npx moldau dead-letter list ${topic} shows their origins; a group needs errors.deadletterqueue.copy.record.enable=true`;
+    const hint = `npx moldau dead-letter list ${topic} shows their origins; a share group needs errors.deadletterqueue.copy.record.enable=true`;
     context.tellError({ code: 'FAILED', message, hint });
   }
   const code = emptyCount > 0 ? EXIT.someFailed : EXIT.done;
   const total = piles.reduce((sum, { letters }) => sum + letters, 0);
-  // The Kafka protocol shows that a queue is declared, but not whether it counts its failed jobs.
-  const clears = deletes || hidden.length > 0 || piles.some((pile) => declared.get(pile.topic)?.includes(pile.group));
-  if (!deletes && hidden.length > 0)
-    context.note(
-      `the letters stay in ${topic}: deleting those of a queue needs DescribeConfigs on ${hidden.join(', ')}`,
-    );
   if (total === 0) {
     context.note('there are no letters to send back');
     // An earlier run may have ended before it deleted its letters.
-    if (!clears || context.options.dryRun === true) return code;
+    if (found.origins.size === 0 || context.options.dryRun === true) return code;
     await using cleaner = await openSender(client, topic, context.call.signal);
-    await clearLetters(context, cleaner, found, { topic, deletes });
+    await clearLetters(context, cleaner, found, topic);
     return code;
   }
-  const targets = [...new Set(piles.map((pile) => pile.topic))];
-  // A missing topic shows before anything is sent.
-  const described = await (await context.admin()).describeTopics(targets, context.call);
   const reach = piles.every(({ addressee }) => addressee === null) ? ', where every group gets them' : '';
-  const after = deletes ? `are then deleted from ${topic}` : `also stay in ${topic} for its retention`;
-  const what = `this sends ${counted(total, 'letter')} to ${targets.join(', ')}${reach}. This cannot be undone; the letters ${after}`;
+  const what = `this sends ${counted(total, 'letter')} to ${[...targets.keys()].join(', ')}${reach}. This cannot be undone; the letters are then deleted from ${topic}`;
   if (!(await context.mayChange(what))) return code;
   const partitionCounts = new Map(described.map(({ name, partitions }) => [name, partitions.length]));
   await using sender = await openSender(client, topic, context.call.signal);
@@ -106,45 +93,78 @@ export async function resendLetters(context: Context, topic: string, options: Re
   const left = new Letters(client, { ...found.selection, resent });
   const advance = context.progress('letter', { isDrawn: true });
   let sent = 0;
-  for await (const count of resend(left, sender, { to: options.to, partitionCounts, declared })) {
+  const route = { destinationOf: (letter: Letter) => destinationOf(letter, targets, options), partitionCounts };
+  for await (const count of resend(left, sender, route)) {
     sent += count;
     advance({ count: sent, share: Math.min(sent / total, 1) });
   }
   context.note(`sent ${counted(sent, 'letter')} back`);
-  if (clears) await clearLetters(context, sender, found, { topic, deletes });
+  await clearLetters(context, sender, found, topic);
   return code;
 }
 
-/** Prints the piles, and says on stderr who gets them. */
-async function showWithReaders(context: Context, piles: readonly Pile[]): Promise<void> {
+/** A letter is addressed to its group in the topic where that has failed, and in one that has a queue of that name. */
+function destinationOf(
+  { facts }: Letter,
+  targets: ReadonlyMap<string, LetterTarget>,
+  { to, toGroup }: ResendOptions,
+): Destination {
+  const topic = to ?? facts.topic;
+  const { queues = [], isCompacted = false } = targets.get(topic) ?? {};
+  const { group = null } = facts;
+  const own = topic === facts.topic || (group !== null && queues.includes(group)) ? group : null;
+  // After a compaction the letter is the only value of its key, and a group that passed over it would have none.
+  return { topic, addressee: isCompacted ? null : (toGroup ?? own) };
+}
+
+/** Prints the piles, and says on stderr who else gets them. @throws CliError if that was not chosen with `--to` */
+async function showAndCheck(
+  context: Context,
+  piles: readonly Pile[],
+  targets: ReadonlyMap<string, LetterTarget>,
+  { to, toGroup }: ResendOptions,
+): Promise<void> {
+  const client = await context.client();
   const gaps = new Gaps(context.call);
-  const readersOf = await findReaders(await context.admin(), gaps);
+  const readers = await LetterReaders.find(client.admin(), piles, gaps);
   const isComplete = gaps.all.length === 0;
-  const items = piles.map((pile) => ({ ...pile, otherReaders: { ...readersOf([pile]), isComplete } }));
+  const items = piles.map(({ partitions, ...pile }) => ({
+    ...pile,
+    otherReaders: { ...readers.others([{ ...pile, partitions }]), isComplete },
+  }));
   await context.show({ kind: KIND, items, columns: PILE });
-  const lines = items.flatMap(({ topic, group, addressee, otherReaders }) => {
-    const letters = `the letters${group && ` of ${group}`} in ${topic}`;
-    const others = namesOf(otherReaders);
-    const spared = addressee === group ? readersOf([{ topic, group, addressee: null }]).queues : [];
-    return [
-      ...(spared.length === 0 ? [] : [`${letters} do not go to the topic's other queues: ${spared.join(', ')}`]),
-      ...(others === '' ? [] : [`${letters} also go to: ${others}`]),
-    ];
+  const deleted =
+    to === undefined && toGroup === undefined ? await deletedQueues(client, targets.keys(), context.call) : [];
+  for (const pile of piles) {
+    const { topic, group, addressee } = pile;
+    const target = present(targets.get(topic), 'the target of a pile');
+    // A client of 0.2 can list a deleted queue again.
+    if (!target.queues.includes(group) && deleted.some((queue) => queue.topic === topic && queue.group === group))
+      throw usageError(
+        `queue ${group} was deleted, so its jobs would run in other queues or in none: declare it again, discard its letters, or choose with --group, --to or --to-group`,
+      );
+    if (readers.isUnread(pile, target))
+      throw usageError(
+        `group ${addressee} does not read ${topic}, or you may not describe it, so nobody might get its letters: name another with --to-group, or discard them`,
+      );
+    const objection = to === undefined ? readers.objection(pile, target) : undefined;
+    if (objection !== undefined)
+      throw usageError(
+        `${objection}. Choose another topic with --to or a group with --to-group; --to ${topic} sends them all the same`,
+      );
+  }
+  const lines = items.flatMap(({ topic, group, otherReaders }) => {
+    const others = readerNames(otherReaders);
+    return others === '' ? [] : `the letters${group && ` of ${group}`} in ${topic} also go to: ${others}`;
   });
   for (const line of new Set(lines)) context.note(line);
   for (const { part, message } of gaps.all)
     context.warn(`the ${part} cannot all be listed, so more may get the letters: ${message}`);
 }
 
-function namesOf({ consumerGroups, queues }: OtherReaders): string {
-  return [...queues.map((name) => `queue ${name}`), ...consumerGroups.map((name) => `consumer group ${name}`)].join(
-    ', ',
-  );
-}
-
-async function preview(context: Context, found: Letters, { to }: ResendOptions) {
+async function preview(context: Context, found: Letters, options: ResendOptions) {
   const admin = await context.admin();
-  const declared = new Map<string, readonly string[]>();
+  const targets = new Map<string, LetterTarget>();
   const piles = new Map<string, Pile>();
   let emptyCount = 0;
   for await (const { letters } of found.read()) {
@@ -157,29 +177,34 @@ async function preview(context: Context, found: Letters, { to }: ResendOptions) 
         facts,
         message: { timestamp },
       } = letter;
-      const topic = to ?? facts.topic;
-      const queues = declared.get(topic) ?? (await declaredQueues(admin, topic, context.call));
-      declared.set(topic, queues);
-      const addressee = addresseeOf(letter, topic, queues);
+      const topic = options.to ?? facts.topic;
+      if (topic === '')
+        throw usageError(
+          `the letters${facts.group ? ` of ${facts.group}` : ''} are the input of a source connector, and come from no topic: name one with --to, discard them, or choose others with --group`,
+        );
+      if (!targets.has(topic)) targets.set(topic, await describeTarget(admin, topic, context.call));
       const own = {
-        topic,
+        ...destinationOf(letter, targets, options),
         group: facts.group ?? '',
-        addressee,
         error: shownError(facts.message?.replace(RECORD_PLACE, '') ?? ''),
       };
       const isShown = piles.size < ERRORS_SHOWN_MAX || piles.has(JSON.stringify(own));
       const of = isShown ? own : { ...own, error: '(other errors)' };
-      const pile = piles.get(JSON.stringify(of)) ?? {
+      const pile: Pile = piles.get(JSON.stringify(of)) ?? {
         ...of,
+        partitions: [],
         letters: 0,
         firstTimestamp: timestamp,
         lastTimestamp: timestamp,
       };
+      const partition = partitionIn(topic, letter);
+      if (partition === undefined) pile.partitions = undefined;
+      else if (pile.partitions?.includes(partition) === false) pile.partitions.push(partition);
       pile.letters++;
       pile.firstTimestamp = Math.min(pile.firstTimestamp, timestamp);
       pile.lastTimestamp = Math.max(pile.lastTimestamp, timestamp);
       piles.set(JSON.stringify(of), pile);
     }
   }
-  return { piles: [...piles.values()].sort((left, right) => right.letters - left.letters), emptyCount, declared };
+  return { piles: [...piles.values()].sort((left, right) => right.letters - left.letters), emptyCount, targets };
 }

@@ -7,7 +7,7 @@ import { fetchCommitted } from '../../cluster/coordinator/group-offsets.ts';
 import type { AssignedReader } from '../fetch/carried-readers.ts';
 import { type OnUnreadable, PartitionReader } from '../fetch/partition-reader.ts';
 import { type OffsetReset, startAfterReset } from '../fetch/start-position.ts';
-import { cleanOffsetOf } from './clean-offset-mark.ts';
+import { cleanOffsetOf } from './offset-marks.ts';
 
 /** Requests for an offset that the responses leave out. After them, the omission is taken to mean that there is none. */
 const OMITTED_ATTEMPTS_MAX = 3;

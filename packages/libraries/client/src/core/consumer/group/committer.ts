@@ -22,7 +22,7 @@ import { OFFSETS_PER_REQUEST } from '../../cluster/coordinator/group-offsets.ts'
 import type { OffsetTransaction } from '../../transactions/transaction.ts';
 import type { PartitionReader, Place } from '../fetch/partition-reader.ts';
 import type { ReaderSet } from '../fetch/reader-set.ts';
-import { withMark } from './clean-offset-mark.ts';
+import { withMarks } from './offset-marks.ts';
 
 /** Offset to commit for one partition. */
 export interface Commit {
@@ -280,7 +280,7 @@ export function isLoss(error: unknown): boolean {
 function toWire({ reader, place, metadata: given }: Commit) {
   const { topic, topicId, partition } = reader;
   const { offset, leaderEpoch } = place;
-  const metadata = withMark(given, { cleanOffset: reader.cleanOffset, offset });
+  const metadata = withMarks(given, { cleanOffset: reader.cleanOffset, offset });
   // Uses the topic id, because offsets of a deleted topic are invalid in a new topic of the same name.
   return { topic: topicId === '' ? topic : '', topicId, partition, offset, leaderEpoch, metadata };
 }

@@ -1,4 +1,4 @@
-import { type AbortSignalLike, PureAbortController, type Timer } from '@moldau/base';
+import { type AbortSignalLike, PureAbortController, stringifiable, type Timer } from '@moldau/base';
 import { errorText, MoldauError } from '../../base/errors.ts';
 import type { PartitionName } from '../../base/partition-name.ts';
 import { abortable, deferred, LinkedAbortController, within } from '../../base/waiting.ts';
@@ -18,6 +18,7 @@ import { EndedMembers } from './ended-members.ts';
 import type { MemberChange, MemberEffect } from './group-member.ts';
 import type { ClientGroupSettings } from './group-settings.ts';
 import type { Member, MemberProtocol, MemberRequest } from './member-protocol.ts';
+import { withoutMarks } from './offset-marks.ts';
 import { PartitionChanges } from './partition-changes.ts';
 import { watchStuckRecord } from './stuck-record.ts';
 import { SubscribedTopics } from './subscribed-topics.ts';
@@ -292,7 +293,8 @@ export class GroupMembership {
     const signal = new LinkedAbortController(this.#aborter, options.signal);
     try {
       const limits = { timeoutMs: options.timeoutMs ?? COMMIT_TIMEOUT_MS, signal };
-      return await fetchCommitted(this.#coordinator, partitions, limits);
+      const found = await fetchCommitted(this.#coordinator, partitions, limits);
+      return found.map((each) => stringifiable({ ...each, metadata: withoutMarks(each.metadata) }));
     } finally {
       signal.unlink();
     }
