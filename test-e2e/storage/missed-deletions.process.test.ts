@@ -301,7 +301,11 @@ describe.each(sampled(WAYS, 1, { isCostly: true }))('missed deletions in %s', (_
     await until(() => app.state).toBe('running');
     await whileAway(() => put('a', null));
     await until(() => keysIn(app)).toEqual(['b']);
+    const setPolicy = (value: string) =>
+      admin.alterConfigs([{ type: 'topic', name, setting: 'cleanup.policy', value }]);
+    await setPolicy('');
     await admin.createPartitions([{ name, partitions: 2 }]);
+    await setPolicy('compact');
     await until(() => put('c', '1', 1)).toBeDefined();
     await until(() => keysIn(app)).toEqual(['b', 'c']);
     await until(() => app.state).toBe('running');

@@ -109,7 +109,8 @@ export class Programs {
 
   async #addPartition(side: Side): Promise<void> {
     const { name, partitions } = this.#stage.any(topicsOf(this.#stage.world, side));
-    if (partitions === PARTITIONS_MAX || this.#stage.random.chance(0.5)) return;
+    // The table is compacted, and would refuse.
+    if (partitions === PARTITIONS_MAX || this.#stage.random.chance(0.5) || name === 'app.table') return;
     await this.#clients[side].admin().createPartitions([{ name, partitions: partitions + 1 }], CALL);
     this.#stage.note('a partition is added', `${name}/${partitions} in ${side}`);
     await this.#send(this.#producers[side], { topic: name, partition: partitions });

@@ -54,3 +54,13 @@ test('declared queues: only the copy of a mirror gets more partitions', () => {
   expect(grow(QUEUE)).toContain('keys and ids');
   expect(grow({ ...QUEUE, 'mirror.state': 'mirroring' })).toBe('');
 });
+
+test('compacted topics: only the copy of a mirror gets more partitions, or a topic whose policy is lifted', () => {
+  const request = { topics: [GrowTopic.create({ name: 't', partitions: 2 })], validateOnly: false };
+  const grow = (configs: Record<string, string>): string | undefined =>
+    createPartitions(create(configs).image, request, context()).respond(0).outcomes[0]?.message;
+  for (const policy of ['compact', 'compact,delete'])
+    expect(grow({ 'cleanup.policy': policy })).toContain('is compacted');
+  expect(grow({ 'cleanup.policy': 'compact', 'mirror.state': 'mirroring' })).toBe('');
+  expect(grow({ 'cleanup.policy': '' })).toBe('');
+});

@@ -1,12 +1,6 @@
 /** The rules for topics with declared queues. */
 import { listValue, RequestError } from '@moldau/base';
-import {
-  allowsQueueRecords,
-  type ClusterImage,
-  isInternalTopic,
-  topicConfig,
-  topicConfigValue,
-} from '@moldau/metadata';
+import { type ClusterImage, isInternalTopic, topicConfig, topicConfigValue } from '@moldau/metadata';
 import type { ConfigChange } from '@moldau/proto';
 
 /** Maximum length of a group id, the same as in the group coordinator. */
@@ -52,15 +46,6 @@ export function changedQueueProblem(
     if (problem !== undefined) return problem;
   }
   return undefined;
-}
-
-/** Refuses more partitions for a topic with declared queues. The copy of a mirror follows its source. @throws RequestError */
-export function checkQueueGrowth(image: ClusterImage, topic: string): void {
-  const { queueGroups, mirrorState } = topicConfig(image, topic);
-  if (queueGroups.length === 0 || mirrorState === 'mirroring') return;
-  const way = allowsQueueRecords(image.features) ? 'run moldau queue delete' : 'unset queue.groups';
-  const message = `Topic ${topic} has declared queues. With more partitions, the keys and ids of their jobs would move. Declare a new queue; or let all jobs finish, and ${way} first.`;
-  throw new RequestError('INVALID_PARTITIONS', message);
 }
 
 function invalid(message: string): RequestError {

@@ -74,9 +74,10 @@ import { attempt, type Decision, type DecisionContext, OK, rejection } from './d
 import { safeInternalConfigs } from './internal-configs.ts';
 import { newTopicProblem } from './mirror-fences.ts';
 import { listingProblem, newLetterConfigs } from './queue-configs.ts';
-import { checkQueueGrowth, queueProblem } from './queues.ts';
+import { queueProblem } from './queues.ts';
 import { markOrphanedSaves } from './saved-topics.ts';
 import { newTier, tieringProblem, withStore } from './tiers.ts';
+import { checkKeysMayMove } from './topic-growth.ts';
 import { checkPlacementZones, checkZonesAllowed } from './zones.ts';
 
 /** Maximum number of partitions in a request. Their batch stays far below the limit of a log entry (16 MiB). */
@@ -554,7 +555,6 @@ function planGrowth(
       `The number of partitions of ${topic.name} determines where brokers store their state. It cannot change.`,
     );
   }
-  checkQueueGrowth(image, topic.name);
   const today = topic.partitions.length;
   if (grow.partitions <= today) {
     throw new RequestError(
@@ -562,6 +562,7 @@ function planGrowth(
       `Topic ${topic.name} has ${today} partitions, and they never become fewer. Give a total above ${today}.`,
     );
   }
+  checkKeysMayMove(image, topic.name);
   const partitionCount = grow.partitions - today;
   budget.check(partitionCount);
   // Replicas where they will be: a reassignment in progress counts as done.

@@ -51,9 +51,14 @@ export class SourceTopics {
     const isNew = await createTopicIfMissing(client, { ...rule, partitions });
     if (isNew || partitionCount <= 1) return;
     const admin = client.admin();
-    const [found] = await admin.describeTopics([topic]);
-    // Another task may add them at the same time.
-    if ((found?.partitions.length ?? 0) < partitionCount)
-      await unlessError('INVALID_PARTITIONS', admin.createPartitions([{ name: topic, partitions: partitionCount }]));
+    const hasAll = async (): Promise<boolean> =>
+      ((await admin.describeTopics([topic]))[0]?.partitions.length ?? 0) >= partitionCount;
+    if (await hasAll()) return;
+    try {
+      await admin.createPartitions([{ name: topic, partitions: partitionCount }]);
+    } catch (error) {
+      // Another task may have added them at the same time. A compacted topic refuses them with the same code.
+      if (!(error instanceof MoldauError && error.code === 'INVALID_PARTITIONS' && (await hasAll()))) throw error;
+    }
   }
 }

@@ -80,10 +80,21 @@ async function replaceDisk(stage: Stage, budget: FaultBudget): Promise<boolean> 
 
 async function addPartitions(stage: Stage): Promise<boolean> {
   const partitions = stage.partitionCount + 1;
+  const policy = topicConfigValue(stage.image, SHARED_TOPIC, 'cleanup.policy');
+  const setPolicy = async (value: string): Promise<void> => {
+    if (!policy.includes('compact')) return;
+    const change = { type: 'topic', name: SHARED_TOPIC, setting: 'cleanup.policy', value } as const;
+    await insistOn(stage, 'grower', (admin) => admin.alterConfigs([change], { ...CALL, force: true }), {
+      codes: ['UNKNOWN_TOPIC_OR_PARTITION'],
+    });
+  };
+  // A compacted topic grows only while its policy is lifted.
+  await setPolicy('');
   await insistOn(stage, 'grower', (admin) => admin.createPartitions([{ name: SHARED_TOPIC, partitions }], CALL), {
     isDone: () => partitionsOfTopic(stage.world, SHARED_TOPIC).length === partitions,
     codes: ['INVALID_PARTITIONS', 'INVALID_REPLICATION_FACTOR', 'UNKNOWN_TOPIC_OR_PARTITION'],
   });
+  await setPolicy(policy);
   stage.partitionCount = partitions;
   return true;
 }

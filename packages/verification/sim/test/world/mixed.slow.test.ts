@@ -24,6 +24,12 @@ test.each([1, 2, 3])(
   },
 );
 
+test('mixed seeds: a compacted topic grows while its policy is lifted', async () => {
+  const { failure, mixed } = await run(1, ['compaction', 'tiering', 'add-partitions']);
+  expect(failure?.message).toBeUndefined();
+  expect(mixed).toContain('add-partitions');
+});
+
 test('mixed seeds: the leaders of a topic and of its coordinators follow preferred and drained zones, beside a mirror without zones', async () => {
   const { failure, mixed } = await run(1, ['transactions', 'mirror', 'leader-zones', 'add-partitions']);
   expect(failure?.message).toBeUndefined();
