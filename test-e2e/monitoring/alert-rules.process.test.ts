@@ -148,6 +148,7 @@ const CASES: Readonly<Record<string, Case>> = {
     fires: [one('moldau_problem', always(1), ',kind="group-behind",name="n",topic="t"')],
     after: 'MoldauConsumerGroupBehind',
   },
+  MoldauConsumerGroupLosingRecords: found('group-lost-records', 'group-at-risk'),
   MoldauQueueAging: found('queue-aging'),
   MoldauQueuePaused: found('queue-paused'),
   MoldauQueueRateLimited: found('queue-rate-limited'),

@@ -279,6 +279,17 @@ groups:
         annotations:
           summary: "Group {{ $labels.consumergroup }} has been too slow for {{ $labels.topic }} for 30 minutes."
           description: "`moldau why group {{ $labels.consumergroup }}` tells why, and what to do."
+      - alert: MoldauConsumerGroupLosingRecords
+        expr: |-
+          max by (namespace, job, consumergroup, topic) (
+            label_replace(max_over_time(moldau_problem{kind=~"group-lost-records|group-at-risk"}[3m]), "consumergroup", "$1", "name", "(.*)")
+          )
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Group {{ $labels.consumergroup }} has lost unread records of {{ $labels.topic }}, or soon will."
+          description: "`moldau why group {{ $labels.consumergroup }}` tells how many, and what to do."
       - alert: MoldauQueueAging
         expr: max by (namespace, job, subject, name) (max_over_time(moldau_problem{kind="queue-aging"}[3m]))
         for: 10m

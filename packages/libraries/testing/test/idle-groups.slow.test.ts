@@ -83,3 +83,28 @@ test('idle groups: the budget spares groups in use, and those on which something
     .poll(() => groupsOf(client))
     .toEqual(['connect-sink', 'java-app', 'moldau-resent-orders', 'named-sink', 'recent', 'stateless-app']);
 });
+
+test('idle groups: a stopped group is warned, told what it has lost, and at last shown only to those who ask', async () => {
+  await using cluster = await startCluster({
+    topics: [{ name: 'orders', partitions: 1 }],
+    settings: { 'series.step.ms': 1_000 },
+  });
+  const client = cluster.client();
+  const producer = client.producer(CODECS);
+  const order = () => producer.send('orders', { value: 'tea', timestamp: cluster.clock.now() });
+  const told = async (filter = {}): Promise<string[]> => {
+    const { problems, notes = [] } = await client.admin().diagnose(filter);
+    return [...problems, ...notes].flatMap(({ subject, summary }) => (subject?.kind === 'group' ? summary : []));
+  };
+  const soon = (filter = {}) => expect.poll(() => told(filter), { timeout: 30_000 });
+  await commit(client, 'billing');
+  await Promise.all([order(), order(), order()]);
+  await pass(cluster, 6);
+  await soon().toEqual(['group billing will soon lose records of orders']);
+  await pass(cluster, 10);
+  await order();
+  await soon().toEqual(['group billing has lost up to 3 records of orders']);
+  await pass(cluster, 24);
+  await soon().toEqual([]);
+  await soon({ groupId: 'billing' }).toEqual(['group billing has lost up to 4 records of orders']);
+});

@@ -1,9 +1,17 @@
-import { type Ports, RequestError, type RpcHandler, type Timers, unaryHandler, yieldToIo } from '@moldau/base';
+import {
+  type Offset,
+  type Ports,
+  RequestError,
+  type RpcHandler,
+  type Timers,
+  unaryHandler,
+  yieldToIo,
+} from '@moldau/base';
 import { LAG_ITEMS_MAX } from '@moldau/coordinators';
-import { TIME_UNKNOWN } from '@moldau/monitoring';
+import { EXPIRING_SHARE, TIME_UNKNOWN } from '@moldau/monitoring';
 import { ApiService, type LagPosition, LagService } from '@moldau/proto';
 import { BACKLOG_UNKNOWN, countBacklog } from '../requests/backlog.ts';
-import { isLedHere } from '../requests/leadership.ts';
+import { isLedHere, type LedPartition } from '../requests/leadership.ts';
 import { nextRecordTime } from '../requests/record-times.ts';
 import type { Services } from '../requests/services.ts';
 
@@ -20,11 +28,15 @@ export function lagHandlers({ requests: context, authorizer }: Services, timers:
   return [
     unaryHandler(LagService.listHighWatermarks, ({ partitions }) => {
       checkCount(partitions);
-      const offsets = partitions.map(({ topicId, partition: number }) => {
+      const led = partitions.map(({ topicId, partition: number }) => {
         const partition = context.partition(topicId, number);
-        return isLedHere(partition) && partition.leader.reachedEpochStart ? partition.highWatermark : -1;
+        return isLedHere(partition) && partition.leader.reachedEpochStart ? partition : undefined;
       });
-      return Promise.resolve({ offsets });
+      return Promise.resolve({
+        offsets: led.map((partition) => partition?.highWatermark ?? -1),
+        starts: led.map((partition) => partition?.history.startOffset ?? -1),
+        expiringEnds: led.map((partition) => (partition === undefined ? -1 : expiringEnd(partition))),
+      });
     }),
     unaryHandler(LagService.findRecordTimes, async ({ positions }) => ({
       timestamps: await whileInTime(ports, positions, time),
@@ -39,6 +51,16 @@ export function lagHandlers({ requests: context, authorizer }: Services, timers:
       backlogs: await whileInTime(ports, positions, ifAllowed(authorizer.admit(call), count, BACKLOG_UNKNOWN)),
     })),
   ];
+}
+
+/** Returns the offset below which retention will soon delete, judged by the segments; -1 if none of them is that far. */
+function expiringEnd({ log, config }: LedPartition): Offset {
+  const share = (limit: number): number => (limit < 0 ? limit : limit * EXPIRING_SHARE);
+  const end = log.retainedFrom({
+    retentionMs: share(config.retentionMs),
+    retentionBytes: share(config.retentionBytes),
+  });
+  return end > log.startOffset ? end : -1;
 }
 
 type Access = ReturnType<Services['authorizer']['admit']>;

@@ -6,8 +6,10 @@ import type { GroupShard } from './group-shard.ts';
 export interface GroupProgress {
   readonly groupId: string;
   readonly members: number;
-  /** Only replicated offsets, as clients get them. */
-  readonly offsets: readonly (NamedPartition & { readonly offset: Offset })[];
+  /** Time since it last had a member or a commit. */
+  readonly idleMs: number;
+  /** Only replicated offsets, as clients get them. `topicId` is empty if it is unknown. */
+  readonly offsets: readonly (NamedPartition & { readonly offset: Offset; readonly topicId: string })[];
 }
 
 /** Yields the consumer groups of the shards that answer requests. The result may be read over several turns. */
@@ -18,7 +20,12 @@ export function* groupProgress(shards: readonly GroupShard[]): Iterable<GroupPro
       if (shard.hasEnded || shard.fault !== undefined) break;
       const members = (shard.modern.groups.get(groupId) ?? shard.groups.get(groupId))?.size ?? 0;
       const offsets = shard.offsets.get(groupId);
-      yield { groupId, members, offsets: offsets === undefined ? [] : committedOffsets(offsets) };
+      yield {
+        groupId,
+        members,
+        idleMs: shard.idleMs(groupId),
+        offsets: offsets === undefined ? [] : committedOffsets(offsets),
+      };
     }
   }
 }
@@ -28,8 +35,8 @@ function committedOffsets(offsets: GroupOffsets): GroupProgress['offsets'] {
   for (const topic of offsets.topics()) {
     for (const partition of offsets.partitionsOf(topic)) {
       // Clients may commit -1, which means no offset.
-      const offset = offsets.committed(topic, partition)?.offset ?? -1;
-      if (offset >= 0) found.push({ topic, partition, offset });
+      const { offset = -1, topicId = '' } = offsets.committed(topic, partition) ?? {};
+      if (offset >= 0) found.push({ topic, topicId, partition, offset });
     }
   }
   return found;

@@ -12,6 +12,8 @@ export { NORMAL_WAIT_MS };
 export const VOTER_SILENT_MS = 5_000;
 /** A reader that has not run for this time beyond its normal wait is no longer used. It outlasts a weekend. */
 export const ABANDONED_MS: number = 3 * 86_400_000;
+/** After this time beyond its normal wait, not even its lost records are a problem. It outlasts the default retention. */
+const DORMANT_MS = 30 * 86_400_000;
 
 /** The task that a copier reports as waiting while its source does not answer. No topic can have this name. */
 export const MIRROR_SOURCE_TASK = 'the source';
@@ -38,6 +40,7 @@ const ERRORS = [
   'task-failed',
   'worker-silent',
   'dead-letters-waiting',
+  'group-lost-records',
   'group-stalled',
   'queue-aging',
   'queue-refusing',
@@ -59,6 +62,7 @@ const WARNINGS = [
   'queue-paused',
   'queue-rate-limited',
   'task-waiting',
+  'group-at-risk',
   'group-behind',
   'mirror-behind',
   'dead-letters-growing',
@@ -150,6 +154,11 @@ export function normalWaitMs(image: ClusterImage, groupId = ''): number {
       : groupConfigValue(image, groupId, 'normal.wait.ms'),
   );
   return waitMs < 0 ? Number.POSITIVE_INFINITY : waitMs;
+}
+
+/** Returns the idle time after which a group with this `normal.wait.ms` is dormant: it has no problems and no metrics. */
+export function dormantAfterMs(normalMs: number): number {
+  return DORMANT_MS + (Number.isFinite(normalMs) ? normalMs : 0);
 }
 
 /** Whether one of Kafka's tools has made the group for a single run, or it only notes which dead letters were sent back. */

@@ -1,6 +1,6 @@
 import { getOrCreate, type NodeId, type Offset, type Ports, type TopicId, yieldToIo } from '@moldau/base';
 import { BrokerChannels, type GroupProgress } from '@moldau/coordinators';
-import { type ClusterImage, type PartitionState, topicByName } from '@moldau/metadata';
+import { type ClusterImage, dormantAfterMs, normalWaitMs, type PartitionState, topicByName } from '@moldau/metadata';
 import type { Backlog, LagPosition } from '@moldau/proto';
 import type { GroupPositions, Position } from './lag-metrics.ts';
 import { NO_RECORD, TIME_UNKNOWN } from './lag-protocol.ts';
@@ -11,6 +11,8 @@ import { LeaderQueries } from './leader-queries.ts';
 //   1. Copy the committed offsets. Groups at the same offset of a partition share one position.
 //   2. Ask each leader for its high watermarks. They are newer than the offsets, so a lag is never too low.
 //   3. Ask it for the timestamps at the positions that lag, the largest lag first, until the time is over.
+//
+// Dormant groups may stay for ever. They get only the room that the others leave, and no timestamps.
 
 /** Maximum number of committed offsets in one scrape. The lag of further groups is unknown. */
 const OFFSETS_MAX = 200_000;
@@ -33,6 +35,8 @@ const NO_TIMESTAMP_KEPT_MS = 60_000;
 /** The lag of the groups that this broker coordinates, from one measurement. */
 export interface MeasuredLag {
   readonly groups: readonly GroupPositions[];
+  /** The further groups that have long been idle. They have no metrics, and the numbers below leave them out. */
+  readonly dormant: readonly GroupPositions[];
   /** Number of committed offsets whose lag in records or seconds is unknown. */
   readonly unknown: number;
   /** Number of committed offsets that were not measured at all, because there are too many. `unknown` includes them. */
@@ -42,7 +46,7 @@ export interface MeasuredLag {
 
 interface TimedPosition extends Position {
   readonly topicId: TopicId;
-  /** Number of groups that have committed this offset. */
+  /** Number of groups that have committed this offset, without dormant ones. */
   groupCount: number;
   /** Monotonic time at which the leader answered with the timestamp. */
   foundMs: number | undefined;
@@ -80,7 +84,7 @@ export class GroupLag {
   /** Measures the lag of these groups. Resolves within seconds, even if leaders do not answer. */
   async measure(progress: Iterable<GroupProgress>): Promise<MeasuredLag> {
     const { clock } = this.#ports;
-    const { groups, positions, skipped } = await this.#copy(progress);
+    const { groups, dormant, positions, skipped } = await this.#copy(progress);
     const deadlineMs = clock.nowMs() + QUERIES_MS_MAX;
     const asked = [...byLeader(positions)].map(async ([leader, partitions]) => {
       const channel = this.#channels.to(leader);
@@ -89,7 +93,7 @@ export class GroupLag {
     });
     const unknown = (await Promise.all(asked)).reduce((sum, count) => sum + count, skipped);
     this.#last = positions;
-    return { groups, unknown, skipped, wallMs: clock.wallMs() };
+    return { groups, dormant, unknown, skipped, wallMs: clock.wallMs() };
   }
 
   /**
@@ -110,42 +114,54 @@ export class GroupLag {
 
   async #copy(
     progress: Iterable<GroupProgress>,
-  ): Promise<{ readonly groups: GroupPositions[]; readonly positions: Positions; readonly skipped: number }> {
+  ): Promise<Pick<MeasuredLag, 'groups' | 'dormant' | 'skipped'> & { readonly positions: Positions }> {
     const image = this.#image();
     const groups: GroupPositions[] = [];
+    const idle: GroupProgress[] = [];
     const positions: Positions = new Map();
     let [copied, skipped, inTurn] = [0, 0, 0];
+    const endsTurn = ({ offsets }: GroupProgress): boolean => {
+      inTurn = (inTurn < OFFSETS_PER_TURN ? inTurn : 0) + offsets.length + 1;
+      return inTurn >= OFFSETS_PER_TURN;
+    };
     for (const group of progress) {
       const { length } = group.offsets;
-      if (copied + length > OFFSETS_MAX) skipped += length;
+      if (group.idleMs > 0 && group.idleMs >= dormantAfterMs(normalWaitMs(image, group.groupId))) idle.push(group);
+      else if (copied + length > OFFSETS_MAX) skipped += length;
       else {
         copied += length;
-        groups.push(addGroupPositions(group, image, positions));
+        groups.push(addGroupPositions(group, image, positions, false));
       }
-      inTurn += length + 1;
-      if (inTurn < OFFSETS_PER_TURN) continue;
-      inTurn = 0;
-      await yieldToIo(this.#ports.timers);
+      if (endsTurn(group)) await yieldToIo(this.#ports.timers);
     }
-    return { groups, positions, skipped };
+    const dormant: GroupPositions[] = [];
+    for (const group of idle) {
+      const offsets = copied + group.offsets.length > OFFSETS_MAX ? [] : group.offsets;
+      copied += offsets.length;
+      dormant.push(addGroupPositions({ ...group, offsets }, image, positions, true));
+      if (endsTurn(group)) await yieldToIo(this.#ports.timers);
+    }
+    return { groups, dormant, positions, skipped };
   }
 
   async #askLeader(queries: LeaderQueries, partitions: readonly PartitionPositions[]): Promise<void> {
-    const ends = await queries.highWatermarks(partitions.map(({ state }) => state));
+    const bounds = await queries.bounds(partitions.map(({ state }) => state));
     const nowMs = this.#ports.clock.nowMs();
     const untimed: TimedPosition[] = [];
     for (const [index, { state, byOffset }] of partitions.entries()) {
-      const end = ends[index] ?? -1;
+      const { start = -1, expiringEnd = -1, end = -1 } = bounds[index] ?? {};
       if (end < 0) continue;
       const last = this.#last.get(state.topicId)?.get(state.partition)?.byOffset;
       for (const position of byOffset.values()) {
         const before = last?.get(position.offset);
         position.lag = Math.max(0, end - position.offset);
+        position.start = start < 0 ? undefined : start;
+        position.expiringEnd = expiringEnd < 0 ? undefined : expiringEnd;
         if (position.lag === 0) position.timestampMs = NO_RECORD;
         else if (before !== undefined && isStillTrue(before, position.lag, nowMs)) {
           position.timestampMs = before.timestampMs;
           position.foundMs = before.foundMs;
-        } else untimed.push(position);
+        } else if (position.groupCount > 0) untimed.push(position);
       }
     }
     untimed.sort((left, right) => (right.lag ?? 0) - (left.lag ?? 0));
@@ -166,16 +182,17 @@ function isStillTrue({ timestampMs, foundMs, lag: lagBefore = 0 }: TimedPosition
   return nowMs - foundMs < (timestampMs === TIME_UNKNOWN ? NO_TIMESTAMP_KEPT_MS : TIMESTAMP_KEPT_MS);
 }
 
-/** Adds the offsets of the group to the positions. Offsets of partitions that do not exist are left out. */
+/** Adds the offsets of the group to the positions. Offsets of deleted topics are left out. */
 function addGroupPositions(
   { groupId, members, offsets }: GroupProgress,
   image: ClusterImage,
   all: Positions,
+  isDormant: boolean,
 ): GroupPositions {
   const topics = new Map<string, Position[]>();
-  for (const { topic, partition, offset } of offsets) {
+  for (const { topic, topicId: committedId, partition, offset } of offsets) {
     const state = topicByName(image, topic)?.partitions[partition];
-    if (state === undefined) continue;
+    if (state === undefined || (committedId !== '' && committedId !== state.topicId)) continue;
     const { topicId } = state;
     const partitions = getOrCreate(all, topicId, () => new Map<number, PartitionPositions>());
     const { byOffset } = getOrCreate(partitions, partition, () => ({ state, byOffset: new Map() }));
@@ -186,11 +203,13 @@ function addGroupPositions(
         offset,
         lag: undefined,
         timestampMs: TIME_UNKNOWN,
+        start: undefined,
+        expiringEnd: undefined,
         groupCount: 0,
         foundMs: undefined,
       };
     });
-    position.groupCount++;
+    if (!isDormant) position.groupCount++;
     getOrCreate(topics, topic, () => []).push(position);
   }
   return { groupId, members, topics };

@@ -11,6 +11,10 @@ export interface Position {
   lag: number | undefined;
   /** Timestamp of the next record, {@link NO_RECORD} or {@link TIME_UNKNOWN}. */
   timestampMs: number;
+  /** The log start offset, if it is known. */
+  start?: Offset | undefined;
+  /** Retention will soon delete the records below this offset. Undefined if the leader knows of none. */
+  expiringEnd?: Offset | undefined;
 }
 
 /** A group with its committed offsets by topic. */

@@ -6,3 +6,5 @@
 export const TIME_UNKNOWN = -1;
 /** Stands for the timestamp of the next record if a consumer at this offset has no record left to read. */
 export const NO_RECORD = -2;
+/** Records are about to be deleted when they have used this share of their topic's retention, by time or by size. */
+export const EXPIRING_SHARE = 0.8;

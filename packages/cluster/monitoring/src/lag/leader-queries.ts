@@ -7,6 +7,15 @@ const CALL_TIMEOUT_MS = 1_000;
 /** The timestamp with which ListOffsets asks for the high watermark. */
 const LATEST = -1;
 
+/** The offsets of a partition at its leader. Each is -1 if it is unknown. */
+interface LogBounds {
+  readonly start: Offset;
+  /** Retention will soon delete the records below this offset. */
+  readonly expiringEnd: Offset;
+  /** The high watermark. */
+  readonly end: Offset;
+}
+
 /**
  * Sends one partition leader the requests for one measurement of lag. It sends no more after the deadline, or after a
  * call has failed. Each method returns its results in the order of its input, and fewer results if not all were
@@ -24,11 +33,15 @@ export class LeaderQueries {
     this.#deadlineMs = deadlineMs;
   }
 
-  /** Returns the high watermarks of these partitions; -1 where the leader does not know one. */
-  highWatermarks(all: readonly LagPartition[]): Promise<readonly Offset[]> {
+  bounds(all: readonly LagPartition[]): Promise<readonly LogBounds[]> {
     return this.#inParts(all, async (partitions, options) => {
       try {
-        return (await this.#channel.call(LagService.listHighWatermarks, { partitions }, options)).offsets;
+        const found = await this.#channel.call(LagService.listHighWatermarks, { partitions }, options);
+        return found.offsets.map((end, at) => ({
+          start: found.starts[at] ?? -1,
+          expiringEnd: found.expiringEnds[at] ?? -1,
+          end,
+        }));
       } catch (error) {
         if (!(error instanceof RpcError && error.code === 'unimplemented')) throw error;
       }
@@ -41,7 +54,11 @@ export class LeaderQueries {
         timestamp: LATEST,
       }));
       const { results } = await this.#channel.call(ApiService.listOffsets, { items, readCommitted: false }, options);
-      return results.map(({ errorCode, offset }) => (errorCode === NO_ERROR ? offset : -1));
+      return results.map(({ errorCode, offset }) => ({
+        start: -1,
+        expiringEnd: -1,
+        end: errorCode === NO_ERROR ? offset : -1,
+      }));
     });
   }
 
@@ -66,11 +83,11 @@ export class LeaderQueries {
     }
   }
 
-  async #inParts<T>(
+  async #inParts<T, Result>(
     all: readonly T[],
-    ask: (part: readonly T[], options: { readonly timeoutMs: number }) => Promise<readonly number[]>,
-  ): Promise<readonly number[]> {
-    const results: number[] = [];
+    ask: (part: readonly T[], options: { readonly timeoutMs: number }) => Promise<readonly Result[]>,
+  ): Promise<readonly Result[]> {
+    const results: Result[] = [];
     while (results.length < all.length && !this.#hasFailed && this.#clock.nowMs() < this.#deadlineMs) {
       try {
         const part = all.slice(results.length, results.length + LAG_ITEMS_MAX);

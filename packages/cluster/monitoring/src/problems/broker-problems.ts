@@ -23,7 +23,7 @@ import { demotedProblems } from './demotion-rules.ts';
 import { closedSources, unfinishedFailovers } from './failover-rules.ts';
 import { flappingBrokers, metadataProblems } from './metadata-rules.ts';
 import { type MissingQuorum, missingQuorum, SURVEY_ADVICE } from './missing-quorum.ts';
-import { withoutEffects } from './one-cause.ts';
+import { isLoss, withoutEffects } from './one-cause.ts';
 import { OwnFindings, type WatchedParts } from './own-findings.ts';
 import { maySee, selectProblems } from './select-problems.ts';
 import { type QueueFindings, queueFindings, WORK_KINDS, workFacts, workFindings } from './series-findings.ts';
@@ -234,7 +234,7 @@ export class BrokerProblems {
     const problems = [
       ...found
         .filter(({ kind }) => kind !== 'broker-demoted')
-        .filter(({ subject }) => subject?.kind !== 'group' || !paused.has(subject.name)),
+        .filter((each) => each.subject?.kind !== 'group' || !paused.has(each.subject.name) || isLoss(each)),
       ...hanging,
       ...queues.problems,
       ...workFacts(reports, image, wallMs).flatMap(stoppedWorkProblems),

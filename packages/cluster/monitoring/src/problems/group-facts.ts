@@ -16,6 +16,8 @@ export interface GroupFacts {
   readonly rebalances: readonly { readonly timeMs: number; readonly cause: string }[];
   hasLeader(topic: string, partition: number): boolean;
   isMirrored(topic: string): boolean;
+  /** -1: no limit by age. */
+  readonly retentionMs: (topic: string) => number;
 }
 
 /** The offset of a group in one partition, with its lag. */

@@ -1,9 +1,10 @@
 import { counted, durationText, getOrCreate, shortened } from '@moldau/base';
-import { ABANDONED_MS, isThrowawayGroup, NORMAL_WAIT_MS, problemOf } from '@moldau/metadata';
+import { ABANDONED_MS, dormantAfterMs, isThrowawayGroup, NORMAL_WAIT_MS, problemOf } from '@moldau/metadata';
 import type { ClusterProblem } from '@moldau/proto';
 import { NO_RECORD, TIME_UNKNOWN } from '../lag/lag-protocol.ts';
 import { IF_NORMAL, repeatedRebalances, whyStalled } from './group-causes.ts';
 import type { GroupFacts, Late, WatchedPosition } from './group-facts.ts';
+import { LossRules } from './loss-rules.ts';
 import { type Observation, PartitionProgress } from './partition-progress.ts';
 
 /** A lag of up to this many offsets may consist only of transaction markers. */
@@ -14,19 +15,22 @@ const MARKERS_MAX = 16;
 const TRIAL_MS_MAX = NORMAL_WAIT_MS;
 
 /**
- * Finds the problems of one consumer group. For each topic it finds at most one problem of the group itself, and one of
- * an open transaction.
+ * Finds the problems of one consumer group. For each topic it finds at most one problem of the group's pace, one of an
+ * open transaction, and one of lost records.
  */
 export class GroupRules {
   problems: readonly ClusterProblem[] = [];
   /** Notes that are shown instead of problems if the group was used only briefly. */
   notes: readonly ClusterProblem[] = [];
+  /** The losses in topics that the group has not used for long. They are shown only to those who ask about the group. */
+  dormantNotes: readonly ClusterProblem[] = [];
   /**
    * Whether it is still unknown if the group has a problem. Either a lag could not be measured, or the waiting records
    * look old but the broker has not watched the group for long enough.
    */
   isUndecided = false;
   #progress = new Map<string, Map<number, PartitionProgress>>();
+  #losses = new Map<string, LossRules>();
   /**
    * The topics that were assigned when the group was last stable. A group keeps the offsets of topics that it no longer
    * reads.
@@ -62,23 +66,49 @@ export class GroupRules {
     const before = this.#progress;
     this.#progress = new Map();
     this.isUndecided = false;
-    const found = (isInUse(facts) ? [...facts.topics] : []).flatMap(([topic, positions]) => {
+    const lossesBefore = this.#losses;
+    this.#losses = new Map();
+    const isWatched = isInUse(facts);
+    const [found, dormant]: [ClusterProblem[], ClusterProblem[]] = [[], []];
+    for (const [topic, positions] of isThrowawayGroup(facts.groupId) ? [] : facts.topics) {
       // Skip topics that the group no longer reads. Also skip mirrored topics if the group has no members: a mirror
       // copies the offsets of groups that run on its source cluster.
-      if (this.#read?.has(topic) === false || (members.length === 0 && facts.isMirrored(topic))) return [];
-      // A group that has committed nothing cannot be judged: it may have skipped the earlier records, or may hang at
-      // the first of them.
-      if (positions.every(({ isAssumed }) => isAssumed) && positions.some(({ offset }) => offset > 0))
-        this.isUndecided = true;
-      const late = positions.flatMap((each) =>
-        this.#follow(facts, topic, each, before.get(topic)?.get(each.partition)),
-      );
+      if (this.#read?.has(topic) === false || (members.length === 0 && facts.isMirrored(topic))) continue;
+      const isDormant = this.#isDormant(facts, topic, positions);
+      const late = isWatched && !isDormant ? this.#lateIn(facts, topic, positions, before.get(topic)) : [];
       const own = late.filter(({ verdict }) => verdict.kind !== 'blocked');
       const blocked = late.filter(({ verdict }) => verdict.kind === 'blocked');
-      return wasTrial ? trialNote(facts, own) : [...lateProblem(facts, own), ...blockedProblem(facts, blocked)];
-    });
+      found.push(
+        ...(wasTrial ? trialNote(facts, own) : [...lateProblem(facts, own), ...blockedProblem(facts, blocked)]),
+      );
+      const losses = lossesBefore.get(topic) ?? new LossRules();
+      this.#losses.set(topic, losses);
+      (isDormant ? dormant : found).push(...losses.step(facts, topic, late));
+    }
     [this.problems, this.notes] = wasTrial ? [[], found] : [found, []];
+    this.dormantNotes = dormant;
     if (wasTrial) this.isUndecided = false;
+  }
+
+  /** Whether the group has not used the topic for so long that nobody is expected to miss its records. */
+  #isDormant({ activity, normalMs }: GroupFacts, topic: string, positions: readonly WatchedPosition[]): boolean {
+    const limitMs = dormantAfterMs(normalMs);
+    const hasRun = activity.members.length > 0 || (activity.emptyMs ?? limitMs) < limitMs;
+    if (hasRun && this.#read !== undefined) return false;
+    return positions.every(({ partition }) => activity.commitAgeMs(topic, partition) >= limitMs);
+  }
+
+  #lateIn(
+    facts: GroupFacts,
+    topic: string,
+    positions: readonly WatchedPosition[],
+    before: ReadonlyMap<number, PartitionProgress> | undefined,
+  ): Late[] {
+    // A group that has committed nothing cannot be judged: it may have skipped the earlier records, or may hang at
+    // the first of them.
+    if (positions.every(({ isAssumed }) => isAssumed) && positions.some(({ offset }) => offset > 0))
+      this.isUndecided = true;
+    return positions.flatMap((each) => this.#follow(facts, topic, each, before?.get(each.partition)));
   }
 
   /**
@@ -103,12 +133,9 @@ export class GroupRules {
   }
 }
 
-/**
- * Whether a group is checked for problems. Groups of one-off tools, abandoned groups, and groups with
- * `normal.wait.ms=-1` are not.
- */
-function isInUse({ groupId, activity, topics, normalMs }: GroupFacts): boolean {
-  if (isThrowawayGroup(groupId) || !Number.isFinite(normalMs)) return false;
+/** Whether the pace of a group is checked. That of abandoned groups, and of groups with `normal.wait.ms=-1`, is not. */
+function isInUse({ activity, topics, normalMs }: GroupFacts): boolean {
+  if (!Number.isFinite(normalMs)) return false;
   const limitMs = normalMs + ABANDONED_MS;
   if (activity.members.length > 0 || (activity.emptyMs ?? limitMs) < limitMs) return true;
   return [...topics].some(([topic, all]) =>

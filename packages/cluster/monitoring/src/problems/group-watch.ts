@@ -42,7 +42,7 @@ export class GroupWatch {
     this.#backlogs = new BacklogCounts(ports.clock, this.#uncommitted);
   }
 
-  async step({ groups, wallMs }: MeasuredLag): Promise<void> {
+  async step({ groups, dormant, wallMs }: MeasuredLag): Promise<void> {
     const image = this.#parts.image();
     const nowMs = this.#ports.clock.nowMs();
     const assumed = await this.#assumedPositions(groups);
@@ -57,7 +57,7 @@ export class GroupWatch {
     for (const { event } of this.#parts.timeline.events(['group-rebalanced']))
       getOrCreate(rebalances, event.groupId, () => []).push(event);
     const next = new Map<string, GroupRules>();
-    await this.#forEach(groups, (group, activity) => {
+    await this.#forEach([...groups, ...dormant], (group, activity) => {
       const { groupId } = group;
       const topics = positionsOf(group);
       if (topics.size === 0) return;
@@ -78,6 +78,7 @@ export class GroupWatch {
         rebalances: rebalances.get(groupId)?.sort((left, right) => left.timeMs - right.timeMs) ?? [],
         hasLeader: (topic, partition) => (topicByName(image, topic)?.partitions[partition]?.leader ?? -1) >= 0,
         isMirrored: (topic) => topicConfig(image, topic).mirrorState !== 'none',
+        retentionMs: (topic) => topicConfig(image, topic).retentionMs,
       });
     });
     this.rules = next;
@@ -122,9 +123,14 @@ export class GroupWatch {
         .flatMap(({ topic, partitions }) =>
           partitions
             .filter((partition) => !committed.get(topic)?.has(partition))
-            .map((partition) => ({ topic, partition, offset: before.get(keyOf(groupId, topic, partition)) ?? 0 })),
+            .map((partition) => ({
+              topic,
+              topicId: '',
+              partition,
+              offset: before.get(keyOf(groupId, topic, partition)) ?? 0,
+            })),
         );
-      if (offsets.length > 0) held.push({ groupId, members: members.length, offsets });
+      if (offsets.length > 0) held.push({ groupId, members: members.length, idleMs: 0, offsets });
     });
     this.#firstEnds = new Map();
     const assume = (key: string, position: WatchedPosition): WatchedPosition => {

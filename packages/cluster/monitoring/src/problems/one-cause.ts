@@ -9,6 +9,11 @@ import type { ClusterProblem, MergedReport, ProblemSubject } from '@moldau/proto
 const AFFECTED_MAX = 100;
 const STOPPED: readonly string[] = ['task-failed', 'worker-silent', 'task-waiting'];
 
+/** Whether the problem is a group's loss of records. It is shown beside the reason why the group does not read. */
+export function isLoss({ kind }: ClusterProblem): boolean {
+  return kind === 'group-lost-records' || kind === 'group-at-risk';
+}
+
 /** Drops each problem that another one causes, and adds its subject to the `affected` list of that cause. */
 export function withoutEffects(
   problems: readonly ClusterProblem[],
@@ -37,7 +42,7 @@ export function withoutEffects(
     if (kind === 'queue-aging') return fullQueues.get(queueOf(problem));
     // The partitions that a demoted broker rejects have other leaders, of which it has not heard.
     if (kind === 'broker-out-of-touch' && problem.topics.length > 0) return demotions.get(keyOf(subject));
-    if (subject?.kind !== 'group') return undefined;
+    if (subject?.kind !== 'group' || isLoss(problem)) return undefined;
     // Blame an offline partition or an open transaction only if the group is not known to hang at a particular record.
     const places = record === undefined && kind !== 'group-behind' ? placesOf(problem) : [];
     const blockKind = kind === 'transaction-hanging' ? kind : 'offline';
@@ -91,7 +96,10 @@ export function joined(problems: readonly ClusterProblem[]): ClusterProblem[] {
     // partitions.
     const own =
       each.subject?.kind === 'topic' || OF_LEADERS.includes(each.kind) ? `${each.kind} ${each.subject?.name}` : each;
-    getOrCreate(alike, isJoined ? keyOf(each.subject) : own, () => ({ worst: each, all: [] })).all.push(each);
+    getOrCreate(alike, isJoined ? `${isLoss(each) ? each.kind : ''} ${keyOf(each.subject)}` : own, () => ({
+      worst: each,
+      all: [],
+    })).all.push(each);
   }
   const whole = [...alike.values()].map(({ worst, all }): ClusterProblem => {
     const numbers = new Map<string, readonly number[]>();

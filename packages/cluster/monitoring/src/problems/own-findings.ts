@@ -85,7 +85,7 @@ export class OwnFindings {
     // Find the partitions of the offsets topic whose groups were measured. One that was loaded during the measurement
     // was missed, and is reported as not checked.
     const { shards: all } = broker.groups;
-    const measured = new Set(lag.groups.map(({ groupId }) => all.of(groupId)));
+    const measured = new Set([...lag.groups, ...lag.dormant].map(({ groupId }) => all.of(groupId)));
     const covered = [...all].filter(
       (each) => each.fault === undefined && (each.offsets.size === 0 || measured.has(each)),
     );
@@ -135,7 +135,9 @@ export class OwnFindings {
         ...problems.slice(0, FINDINGS_MAX),
       ],
       unchecked: unchecked.filter((each) => each !== false),
-      notes: groups.flatMap((each) => each.notes).slice(0, FINDINGS_MAX),
+      notes: groups
+        .flatMap((each) => [...each.notes, ...(groupId === '' ? [] : each.dormantNotes)])
+        .slice(0, FINDINGS_MAX),
       groupCount: groups.length,
       blocked: blocked.slice(0, FINDINGS_MAX),
     };

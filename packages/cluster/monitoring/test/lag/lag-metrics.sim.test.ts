@@ -203,7 +203,7 @@ test('lag: a leader of an older version gives its high watermarks, in parts, and
   await world.settle(rpc.listen({ address: 'client:1', listener: 'grpc', handlers: [handler] }));
   const queries = new LeaderQueries(clock, rpc.connect('client:1', { purpose: 'lag', clientId: 'test' }), Infinity);
   const positions = Array.from({ length: 1_001 }, (_, partition) => ({ topicId: 'id', partition, offset: 0 }));
-  const ends = await world.settle(queries.highWatermarks(positions));
+  const ends = (await world.settle(queries.bounds(positions))).map(({ end }) => end);
   expect([sizes, ends.slice(0, 3), ends.at(-1)]).toEqual([[1_000, 1], [0, -1, 2], 1_000]);
   expect(await world.settle(queries.recordTimes(positions))).toEqual([]);
 });
@@ -216,7 +216,7 @@ test('lag: a leader knows nothing of partitions that it does not lead, and rejec
   expect(await times(1)).toEqual({ timestamps: [-1] });
   await expect(times(1_001)).rejects.toThrow('at most 1000');
   const ends = world.channel(1).call(LagService.listHighWatermarks, { partitions: [position] }, LIMITS);
-  expect(await world.settle(ends)).toEqual({ offsets: [-1] });
+  expect(await world.settle(ends)).toEqual({ offsets: [-1], starts: [-1], expiringEnds: [-1] });
 });
 
 test('disk metrics: an idle broker notices a changed disk at the next scrape', async () => {

@@ -21,6 +21,8 @@ interface Moment extends Partial<Omit<GroupFacts, 'activity'>>, Partial<GroupAct
   readonly end: number | undefined;
   readonly ageSeconds?: number;
   readonly timestampMs?: number;
+  readonly start?: number;
+  readonly expiringEnd?: number;
   readonly isAssumed?: boolean;
   readonly backlog?: CountedBacklog;
 }
@@ -41,6 +43,8 @@ function watch(story: Story, seconds: number) {
         lag: end === undefined ? undefined : end - offset,
         timestampMs,
         isAssumed,
+        start: given.start,
+        expiringEnd: given.expiringEnd,
         backlog: given.backlog,
       },
       { partition: 1, offset: second, lag: 0, timestampMs: NO_RECORD },
@@ -54,6 +58,7 @@ function watch(story: Story, seconds: number) {
       rebalances: [],
       hasLeader: () => true,
       isMirrored: () => false,
+      retentionMs: () => -1,
       activity: {
         members: [memberOf('t')],
         isRebalancing: false,
@@ -184,4 +189,62 @@ test('group rules: a new coordinator is undecided at first, and then knows that 
   });
   expect(watch(story, 10).rules).toMatchObject({ problems: [], isUndecided: true });
   expect(watch(story, 20).rules.problems).toMatchObject([{ kind: 'group-stalled', sinceMs: START_MS - ageMs }]);
+});
+
+const idleFor = (days: number) => ({ members: [], emptyMs: days * DAY * 1000, commitAgeMs: () => days * DAY * 1000 });
+const told = (all: readonly { readonly kind: string; readonly summary: string }[]): string[] =>
+  all.flatMap(({ kind, summary }) => (kind === 'group-stalled' ? [] : summary));
+const LOST_7 = 'group g has lost up to 7 records of t';
+const AT_RISK = 'group g will soon lose records of t';
+const TIERED = { offset: 3, end: 19, start: 0, ageSeconds: 6 * DAY, retentionMs: () => 7 * DAY * 1000 };
+
+test.each<[string, Story, string[]]>([
+  ['a stopped group below the start', () => ({ offset: 3, end: 19, start: 10, ...idleFor(16) }), [LOST_7]],
+  ['a group without a normal wait', () => ({ offset: 3, end: 19, start: 10, normalMs: Infinity }), [LOST_7]],
+  ['a console consumer', () => ({ offset: 3, end: 19, start: 10, groupId: 'console-consumer-1' }), []],
+  [
+    'a stopped group near the start',
+    () => ({ offset: 3, end: 19, start: 0, expiringEnd: 10, ...idleFor(6) }),
+    [AT_RISK],
+  ],
+  ['a stopped group with time left', () => ({ offset: 10, end: 19, start: 0, expiringEnd: 10, ...idleFor(6) }), []],
+  ['a replay that makes progress', (at) => ({ offset: at * 10, end: 900, start: 0, expiringEnd: 800 }), []],
+  ['old records outside the segments', () => ({ ...TIERED, ...idleFor(6) }), [AT_RISK]],
+  ['an import with old timestamps', () => ({ ...TIERED, ...idleFor(1) }), []],
+  [
+    'consumers that reset a lost position',
+    (at) => (at < 20 ? { offset: 3, end: 19, start: 10, ...idleFor(16) } : { offset: 19, end: 19, start: 10 }),
+    [LOST_7],
+  ],
+  [
+    'a deletion and a reset between two checks',
+    (at) =>
+      at < 20 ? { offset: 3, end: 19, start: 0, expiringEnd: 10, ...idleFor(6) } : { offset: 19, end: 19, start: 10 },
+    [LOST_7],
+  ],
+  ['an operator who accepts the loss', (at) => ({ offset: at < 20 ? 3 : 10, end: 19, start: 10, ...idleFor(16) }), []],
+  ['a group that deletes what it has read', (at) => ({ offset: at, end: at + 5, start: at, expiringEnd: at }), []],
+  ['a deleted marker', () => ({ offset: 3, end: 4, start: 4, timestampMs: NO_RECORD }), []],
+  ['deleted aborted records', (at) => ({ offset: 3, end: 9, start: at < 20 ? 0 : 9, timestampMs: NO_RECORD }), []],
+  [
+    'one record that was seen waiting',
+    (at) => ({ offset: 3, end: 4, ...(at < 20 ? { start: 0 } : { start: 4, timestampMs: NO_RECORD }) }),
+    ['group g has lost up to 1 record of t'],
+  ],
+])('lost records: %s', (_, story, summaries) => {
+  expect(told(watch(story, 40).rules.problems)).toEqual(summaries);
+});
+
+test('lost records: a loss that the consumers have skipped is a warning for a day', () => {
+  const story: Story = (at) => ({ offset: at === 0 ? 3 : 19, end: 19, start: 10 });
+  expect(watch(story, 10).rules.problems).toMatchObject([{ kind: 'group-lost-records', isWarning: true }]);
+  expect(watch(story, DAY + 60).alarms.at(-1)).toBe(DAY);
+});
+
+test('lost records: a dormant group has only a note for those who ask, and a problem when it returns', () => {
+  const dormant = { offset: 3, end: 19, start: 10, ...idleFor(40) };
+  const { rules } = watch(() => dormant, 20);
+  expect([rules.problems, rules.notes, told(rules.dormantNotes)]).toEqual([[], [], [LOST_7]]);
+  const back = watch((at) => (at < 20 ? dormant : { offset: 19, end: 19, start: 10 }), 20);
+  expect(told(back.rules.problems)).toEqual([LOST_7]);
 });

@@ -497,18 +497,34 @@ export const LagPartition: MessageCodec<LagPartition> = messageCodec<LagPartitio
 export interface ListHighWatermarksResponse {
   /** In the order of the partitions. -1: this broker does not lead it, or does not know its high watermark yet. */
   readonly offsets: readonly number[];
+  /** The log start offsets, in the same order. -1: unknown. An older broker leaves out this list and the next. */
+  readonly starts: readonly number[];
+  /** Retention will soon delete the records below these offsets. -1: the leader's segments show no such records. */
+  readonly expiringEnds: readonly number[];
 }
 export const ListHighWatermarksResponse: MessageCodec<ListHighWatermarksResponse> = messageCodec<ListHighWatermarksResponse>({
-  empty: () => ({ offsets: [] }),
+  empty: () => ({ offsets: [], starts: [], expiringEnds: [] }),
   write(w, m) {
     if (m.offsets.length > 0) {
       w.uint32(10).fork();
       for (const item of m.offsets) int64Write(w, item);
       w.ldelim();
     }
+    if (m.starts.length > 0) {
+      w.uint32(18).fork();
+      for (const item of m.starts) int64Write(w, item);
+      w.ldelim();
+    }
+    if (m.expiringEnds.length > 0) {
+      w.uint32(26).fork();
+      for (const item of m.expiringEnds) int64Write(w, item);
+      w.ldelim();
+    }
   },
   read(r, end) {
     const offsets: number[] = [];
+    const starts: number[] = [];
+    const expiringEnds: number[] = [];
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -518,11 +534,23 @@ export const ListHighWatermarksResponse: MessageCodec<ListHighWatermarksResponse
         case 10:
           for (const until = lengthDelimitedEnd(r); r.pos < until; ) offsets.push(int64Read(r));
           break;
+        case 16:
+          starts.push(int64Read(r));
+          break;
+        case 18:
+          for (const until = lengthDelimitedEnd(r); r.pos < until; ) starts.push(int64Read(r));
+          break;
+        case 24:
+          expiringEnds.push(int64Read(r));
+          break;
+        case 26:
+          for (const until = lengthDelimitedEnd(r); r.pos < until; ) expiringEnds.push(int64Read(r));
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { offsets };
+    return { offsets, starts, expiringEnds };
   },
 });
 

@@ -27,6 +27,8 @@ const LABELS: Readonly<Record<string, string>> = {
   'below-min-isr': 'Writes rejected',
   'under-min-zones': 'Writes rejected',
   'under-replicated': 'Copies missing',
+  'group-lost-records': 'Records lost',
+  'group-at-risk': 'Records at risk',
   'group-stalled': 'Reading stopped',
   'group-behind': 'Reading lags',
   'queue-aging': 'Jobs wait',

@@ -52,6 +52,8 @@ export type ClusterProblemKind =
   | 'storage-damaged'
   | 'storage-mismatch'
   | 'storage-adopting'
+  | 'group-lost-records'
+  | 'group-at-risk'
   | 'group-stalled'
   | 'group-behind'
   | 'group-unused'
