@@ -130,7 +130,6 @@ async function start(name: string): Promise<string> {
   const node = nodes.start(name, {
     ...combined(await freePort(), path.join(nodes.root, name)),
     'broker.rack': 'a',
-    'offsets.retention.minutes': String(200 * 365 * 24 * 60),
     'remote.log.storage.system.enable': 'true',
     'remote.log.storage.url': pathToFileURL(path.join(nodes.root, 'stored/bucket')).href,
     'remote.log.storage.secrets': 'the-public-secret-of-the-stored-sample',

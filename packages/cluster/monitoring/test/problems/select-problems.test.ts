@@ -63,6 +63,15 @@ test('problems: one cause gives one problem, which the affected find too', () =>
   expect(select(PROBLEMS, { groupId: 'past' })).toMatchObject([{ partitionCount: 2 }]);
 });
 
+test('problems: a loss is shown beside the reason why the group does not read', () => {
+  const losses = ['past', 'connect-sink'].map((name) =>
+    problemOf('group-lost-records', { subject: { kind: 'group', name }, topics: at('a').topics }),
+  );
+  const kinds = (groupId: string) => select([...PROBLEMS, ...losses], { groupId }).map(({ kind }) => kind);
+  expect(kinds('past')).toEqual(['group-lost-records', 'group-stalled']);
+  expect(kinds('connect-sink')).toEqual(['task-failed', 'group-lost-records']);
+});
+
 test('problems: a caller sees the effects of hidden causes, and no hidden name', () => {
   const found = select(PROBLEMS, {}, [
     ['group', '*'],
