@@ -41,7 +41,7 @@ export class TransactionalOffsetsWorld extends GroupWorld {
       hasAuthorizer: false,
       transactionPartitions,
       shareStates: { delete: () => Promise.reject(new Error('there are no share groups')) },
-      events: { rebalanced: () => undefined },
+      events: { rebalanced: () => undefined, evicted: () => undefined },
     });
     groups.shards.leads(partition);
     await this.until(() => groups.inspect(0)?.fault === undefined);

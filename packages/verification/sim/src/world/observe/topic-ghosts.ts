@@ -37,7 +37,9 @@ function noteTopics(ghost: Ghost, image: ClusterImage): void {
     if (topic === undefined) continue;
     const config = topicConfig(image, topic.name);
     const { durability, retentionBytes, retentionMs, isCompacted, deleteRetentionMs } = config;
-    const compaction = isCompacted ? { tombstoneMs: deleteRetentionMs } : undefined;
+    // A compacted topic gets more partitions only while its policy is lifted. They are compacted later, like the first one.
+    const first = ghost.everKnown.get(partitionKey(topicId, 0));
+    const compaction = isCompacted ? { tombstoneMs: deleteRetentionMs } : first?.compaction;
     const flushed = durability === 'flushed';
     const hasRetention = retentionBytes >= 0 || (retentionMs >= 0 && retentionMs < RUN_MS_MAX);
     const origin = ghost.backup.origins.get(topic.name);
