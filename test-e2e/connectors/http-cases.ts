@@ -152,7 +152,7 @@ test('HttpSink: bad input is found in its batch, and the reason shows no secret'
   await sink.put(records(1, 2, 'bad', 4));
   expect(taken).toEqual(['[1,2]', '[4]']);
   expect(sink.rejected.map(({ record, error }) => [record.value, error.message])).toEqual([
-    ['bad', `127.0.0.1:${server.port} answered 422: no\\nfor [hidden]`],
+    ['bad', `127.0.0.1:${server.port} answered 422.`],
   ]);
 });
 
@@ -179,10 +179,13 @@ test.each([
 
 test('HttpSink: tombstones are sent only in envelopes', async () => {
   using server = await receiver();
-  for (const form of ['value', 'envelope']) {
-    await using sink = server.sink({ 'record.form': form });
-    await sink.put([{ topic: 't', key: 'k', value: null }]);
-  }
+  const tombstones = [{ topic: 't', key: 'k', value: null }];
+  for (const format of ['json-array', 'bytes'])
+    expect(await failureOf(server.sink({ format }).put(tombstones))).toMatch(
+      /^DataError: .*tombstone.*record.form=envelope/,
+    );
+  await using sink = server.sink({ 'record.form': 'envelope' });
+  await sink.put(tombstones);
   expect(server.bodies().map((body) => JSON.parse(body))).toMatchObject([[{ offset: 0, key: 'k', value: null }]]);
 });
 

@@ -11,11 +11,12 @@ import { startCluster } from '@moldau/testing';
 import { expect, test } from 'vitest';
 import { startLockedCluster } from '../support/locked-cluster.ts';
 import { until } from '../support/until.ts';
+import { stopsAtGap } from './gaps.ts';
 import { failureOf, range, recordingLogger } from './services.ts';
 import { firstRecords, runInWorker } from './shared-worker.ts';
 
-async function otherCluster(partitions = 1) {
-  const cluster = await startCluster({ topics: [{ name: 'a', partitions }] });
+async function otherCluster(partitions = 1, settings = {}) {
+  const cluster = await startCluster({ topics: [{ name: 'a', partitions }], settings });
   const producer = cluster.client().producer({ value: string() });
   const config = {
     'source.bootstrap.servers': cluster.kafka.join(),
@@ -107,25 +108,95 @@ test('KafkaSource: resumes', async () => {
   expect(texts(source.records)).toEqual(range(0, 4).map((n) => `a/0 ${n}`));
 });
 
-test.each(['no longer has the next offset', 'created again'])('KafkaSource: resumes, and reports: %s', async (gap) => {
-  await using other = await otherCluster();
-  const logger = recordingLogger();
-  await using source = other.source({}, { logger });
-  await other.send('read');
+test.each(['no longer has the next offset', 'created again'])(
+  'KafkaSource: resumes, and stops at a gap: %s',
+  async (gap) => {
+    await using other = await otherCluster();
+    const logger = recordingLogger();
+    await using source = other.source();
+    await other.send('read');
+    await source.read(1);
+    await source.stop();
+    await other.send('lost');
+    if (gap === 'created again') {
+      await other.admin.deleteTopics(['a']);
+      await until('the topic is gone', async () => !(await other.admin.listTopics()).includes('a'));
+      await other.cluster.createTopic('a', { partitions: 1 });
+    } else await other.admin.deleteRecords([{ topic: 'a', partition: 0, before: 2n }]);
+    await other.cluster.client().producer({ value: string() }).send('a', { value: 'left' });
+    const accepted = await stopsAtGap(source, gap);
+    await using next = other.source(accepted, { offsets: source.offsets, logger });
+    expect(texts(await next.read(1))).toEqual(['a/0 left']);
+    expect(logger.lines).toContainEqual(expect.stringContaining(gap));
+    expect(next.status.warnings).toEqual([expect.stringContaining(gap)]);
+  },
+);
+
+test('KafkaSource: one error counts the gaps of all partitions, and its remedy accepts no later gap', async () => {
+  await using other = await otherCluster(2);
+  const lose = async (partition: number, count: number): Promise<void> => {
+    for (const _ of range(0, count)) await other.send('lost', partition);
+    const { offset } = await other.send('left', partition);
+    await other.admin.deleteRecords([{ topic: 'a', partition, before: offset }]);
+  };
+  await using source = other.source();
+  for (const partition of [0, 1]) await other.send('read', partition);
+  await source.read(2);
+  await source.stop();
+  await lose(0, 2);
+  await lose(1, 3);
+  await using next = other.source(await stopsAtGap(source, /up to 2 records.*up to 3 records/), {
+    offsets: source.offsets,
+  });
+  expect(texts(await next.read(2)).sort()).toEqual(['a/0 left', 'a/1 left']);
+  await next.stop();
+  await lose(0, 1);
+  await stopsAtGap(next, 'up to 1 records');
+});
+
+test('KafkaSource: stops if compaction has dropped a tombstone that it has not copied', async () => {
+  await using other = await otherCluster(1, { 'log.cleaner.backoff.ms': 100 });
+  const configs = {
+    'cleanup.policy': 'compact',
+    'delete.retention.ms': '1',
+    'min.cleanable.dirty.ratio': '0',
+    'segment.ms': '20',
+  };
+  await other.admin.createTopics([{ name: 'c', partitions: 1, configs }]);
+  const producer = other.cluster.client().producer({ key: string(), value: string() });
+  await producer.send('c', { key: 'gone', value: 'read' });
+  await using source = other.source({ 'source.topics': 'c' });
   await source.read(1);
   await source.stop();
-  await other.send('lost');
-  if (gap === 'created again') {
-    await other.admin.deleteTopics(['a']);
-    await until('the topic is gone', async () => !(await other.admin.listTopics()).includes('a'));
-    await other.cluster.createTopic('a', { partitions: 1 });
-  } else await other.admin.deleteRecords([{ topic: 'a', partition: 0, before: 2n }]);
-  await other.cluster.client().producer({ value: string() }).send('a', { value: 'left' });
-  await using strict = other.source({ 'on.gap': 'fail' }, { offsets: source.offsets });
-  expect(await failureOf(strict.read(1))).toMatch(new RegExp(`^Error: .*${gap}`));
-  expect(texts(await source.read(1))).toEqual(['a/0 left']);
-  expect(logger.lines).toContainEqual(expect.stringContaining(gap));
-  expect(source.status.warnings).toEqual([expect.stringContaining(gap)]);
+  await producer.send('c', { key: 'gone', value: null });
+  await until(
+    'the tombstone is dropped',
+    async () => {
+      await producer.send('c', { key: 'other', value: 'left' });
+      const assignments = [{ topic: 'c', from: 'earliest' as const }];
+      await using consumer = other.cluster.client().consumer({ assignments, key: string(), until: 'end' });
+      for await (const { key } of consumer) return key !== 'gone';
+      return false;
+    },
+    { pollMs: 300 },
+  );
+  const accepted = await stopsAtGap(source, 'may keep deleted keys');
+  await using next = other.source({ 'source.topics': 'c', ...accepted }, { offsets: source.offsets });
+  expect(texts(await next.read(1))).toContain('c/0 left');
+});
+
+test('KafkaSource: the deleted marker of a transaction is no gap', async () => {
+  await using other = await otherCluster();
+  const producer = other.cluster.client().producer({ transactionalId: 'x', value: string() });
+  await producer.transaction((transaction) => transaction.send('a', { value: 'read' }));
+  await using source = other.source();
+  await until('the offset is after the marker', () =>
+    source.readFor(5).then(() => source.offsets[0]?.offset?.['offset'] === 2),
+  );
+  await source.stop();
+  await other.admin.deleteRecords([{ topic: 'a', partition: 0, before: 2n }]);
+  await other.send('next');
+  expect(texts(await source.read(1))).toEqual(['a/0 next']);
 });
 
 test('KafkaSource: tasks divide the partitions', async () => {

@@ -10,6 +10,7 @@ import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest'
 import { startRelay } from '../support/relay.ts';
 import { NIGHTLY } from '../support/tier.ts';
 import { until } from '../support/until.ts';
+import { stopsAtGap } from './gaps.ts';
 import {
   certificates,
   debian,
@@ -166,23 +167,17 @@ describe.skipIf(debian.missing !== undefined)('with Mosquitto', () => {
     expect(source.status.warnings).toEqual([]);
   });
 
-  test('MqttSource: warns of a burst that the broker has dropped', async () => {
-    await using source = await subscribed({ 'mqtt.version': '3.1.1' });
+  test('MqttSource: stops at a burst that the broker has dropped, until that is accepted', async () => {
+    const old = { 'mqtt.version': '3.1.1' };
+    await using first = await subscribed(old);
     publishLines(range(0, 1100));
     // 20 in flight, and 1,000 in the queue.
-    await source.read(1020, 30_000);
+    await first.read(1020, 30_000);
     publishLines(['next']);
-    expect(texts(await source.read(1))).toEqual(['next']);
-    expect(source.status.warnings).toEqual([expect.stringContaining('skipped 80 packet ids')]);
-  });
-
-  test('MqttSource: on.gap=fail stops it at a dropped burst, and a restart goes on', async () => {
-    await using source = await subscribed({ 'mqtt.version': '3.1.1', 'on.gap': 'fail' });
-    publishLines(range(0, 1100));
-    await source.read(1020, 30_000);
-    publishLines(['next']);
-    expect(await failureOf(source.read(1))).toMatch(/^Error: .*skipped 80 packet ids/);
+    const accepted = await stopsAtGap(first, 'skipped 80 packet ids');
+    await using source = new SourceDriver(mqttSource, config({ ...old, ...accepted }), { offsets: first.offsets });
     await until('the message after the gap comes', async () => texts(await source.readFor(5)).includes('next'));
+    expect(source.status.warnings).toEqual([expect.stringContaining('skipped 80 packet ids')]);
   });
 
   test('MqttSource: delivers without waiting for commits if it is told to, and warns of the price', async () => {
@@ -212,7 +207,7 @@ describe.skipIf(debian.missing !== undefined)('with Mosquitto', () => {
     publish('b', '0', '-s');
     publish('a/1', '1', '-s');
     expect(await source.read(1)).toMatchObject([{ key: `${own}/a/1` }]);
-    expect(source.status.warnings).toEqual([expect.stringContaining(`${own}/b`)]);
+    expect(source.status.warnings).toEqual([expect.stringContaining('mqtt.topics does not ask for')]);
   });
 
   test('MqttSource: delivers each message of $share/ to one connector', async () => {
@@ -223,19 +218,23 @@ describe.skipIf(debian.missing !== undefined)('with Mosquitto', () => {
     expect(texts([...(await one.read(2)), ...(await other.read(2))]).sort()).toEqual(['0', '1', '2', '3']);
   });
 
-  test('MqttSource: warns if the broker grants a lower QoS', async () => {
-    await using source = await subscribed({ 'mqtt.url': `mqtt://127.0.0.1:${lossyPort}` });
-    expect(source.status.warnings).toEqual([expect.stringContaining('only QoS 0')]);
+  test('MqttSource: fails if the broker grants a lower QoS', async () => {
+    await using source = new SourceDriver(mqttSource, config({ 'mqtt.url': `mqtt://127.0.0.1:${lossyPort}` }));
+    expect(await failureOf(source.read(1))).toMatch(/^Error: .*only QoS 0/);
   });
 
   test('MqttSource: resumes, and reports that the broker has lost the session', async () => {
-    await using source = await subscribed({ 'on.gap': 'fail' });
+    await using source = await subscribed();
     publishLines([1]);
     await source.read(1);
     await source.stop();
     // A client with the same id and without a session ends it.
     publish('a', '2', '-s', '-i', `moldau-${own}`);
-    expect(await failureOf(source.read(1))).toMatch(/^Error: .*no longer has the session/);
+    const accepted = await stopsAtGap(source, 'no longer has the session');
+    publishLines([3]);
+    await using next = new SourceDriver(mqttSource, config(accepted), { offsets: source.offsets });
+    expect(texts(await next.read(1))).toEqual(['3']);
+    expect(next.offsets.map(({ offset }) => offset)).toEqual([{ exists: true }]);
   });
 
   test('MqttSource: resumes without repeating retained messages', async () => {

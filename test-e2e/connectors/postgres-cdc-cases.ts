@@ -7,6 +7,7 @@ import {
   SinkDriver,
   SourceDriver,
   type SourceDriverOptions,
+  unsentOf,
 } from '@moldau/connect';
 import { extractNewRecordState, postgresCdcSource, sqlSink } from '@moldau/connectors';
 import { afterEach, describe, expect, test } from 'vitest';
@@ -127,7 +128,7 @@ export function postgresCdcCases(server: () => DatabaseServer): void {
 
     test('PostgresCdcSource: tombstones', async () => {
       await sql('CREATE SCHEMA k; CREATE TABLE k.t (id int PRIMARY KEY, n int)');
-      const task = capture('k', { 'skipped.operations': 'none' });
+      const task = capture('k');
       await untilStreaming(task);
       await sql(
         'INSERT INTO k.t VALUES (1, 1)',
@@ -157,9 +158,11 @@ export function postgresCdcCases(server: () => DatabaseServer): void {
       }
       const updates = (await task.read(8, READ_MS)).filter((record) => brief(record) === 'u 1').map(eventOf);
       expect(updates).toMatchObject([
-        { before: null, after: { large: '__debezium_unavailable_value' } },
+        { before: null },
         { before: { n: 0 }, after: { large: expect.stringMatching(/^\w{9600}$/) } },
       ]);
+      expect(updates[0]?.after).toEqual({ id: 1, n: 1 });
+      expect(task.records.flatMap(unsentOf)).toEqual(['large']);
       const unwrap = extractNewRecordState.create(configOf(extractNewRecordState, {}));
       const rights = { 'auto.create': 'true', 'auto.evolve': 'true', 'delete.enabled': 'true' };
       await using sink = new SinkDriver(sqlSink, {
@@ -195,7 +198,7 @@ export function postgresCdcCases(server: () => DatabaseServer): void {
           ...json,
           ...server().settings,
         },
-        ...{ transforms: 'unwrap', 'transforms.unwrap.type': 'ExtractNewRecordState', 'exactly.once': 'true' },
+        ...{ transforms: 'unwrap', 'transforms.unwrap.type': 'ExtractNewRecordState' },
         ...{ 'insert.mode': 'upsert', 'pk.mode': 'record_key', 'delete.enabled': 'true', 'auto.create': 'true' },
       });
       await sql(`DELETE FROM w.t WHERE id = 9007199254740993; UPDATE w.t SET tag = gen_random_uuid() WHERE id = 9007199254740994;

@@ -111,7 +111,7 @@ async function copy(
       'auto.evolve': String(isCreating),
       'batch.size': pick(random, ['8', '3000']),
     },
-    ...{ 'exactly.once': String(random.chance(0.3)), 'offsets.table': `${target}.offsets` },
+    'offsets.table': `${target}.offsets`,
   });
 
   const versions: string[] = [];

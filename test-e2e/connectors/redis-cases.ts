@@ -7,6 +7,7 @@ import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest'
 import { startRelay } from '../support/relay.ts';
 import { NIGHTLY } from '../support/tier.ts';
 import { until } from '../support/until.ts';
+import { stopsAtGap } from './gaps.ts';
 import {
   certificates,
   debian,
@@ -86,7 +87,7 @@ describe.skipIf(debian.missing !== undefined)('with Redis', () => {
 
   test('RedisStreamSource: resumes after each batch, and entries that it has read may be trimmed', async () => {
     add(1, 8);
-    await using source = new SourceDriver(redisSource, config({ 'batch.size': '2', 'on.gap': 'fail' }));
+    await using source = new SourceDriver(redisSource, config({ 'batch.size': '2' }));
     for (const left of [5, 3, 1, 0]) {
       await source.read(1);
       await source.stop();
@@ -106,16 +107,16 @@ describe.skipIf(debian.missing !== undefined)('with Redis', () => {
     ['DEL s\nXADD s 1-0 n 1', 'was replaced', [1]],
     ['DEL s\nXADD s 9-0 n 9', 'was replaced', [9]],
     ['DEL s\nXADD s 1-0 n 11\nXADD s 2-0 n 12\nXADD s 3-0 n 13', 'was replaced', [11, 12, 13]],
-  ])('RedisStreamSource: resumes after %j, and reports the gap', async (command, report, left) => {
+  ])('RedisStreamSource: resumes after %j, and stops at the gap', async (command, report, left) => {
     add(1, 3);
     const logger = recordingLogger();
-    await using source = new SourceDriver(redisSource, config(), { logger });
-    await source.read(2);
-    await source.stop();
+    await using first = new SourceDriver(redisSource, config());
+    await first.read(2);
+    await first.stop();
     add(3, 8);
     cli(command);
-    await using strict = new SourceDriver(redisSource, config({ 'on.gap': 'fail' }), { offsets: source.offsets });
-    expect(await failureOf(strict.read(1))).toMatch(new RegExp(`^Error: .*${report}.*on.gap=warn`));
+    const accepted = await stopsAtGap(first, report);
+    await using source = new SourceDriver(redisSource, config(accepted), { offsets: first.offsets, logger });
     expect(values(await source.read(left.length))).toEqual(objects(...left));
     expect(logger.lines.filter((line) => line.startsWith('source.gap'))).toEqual([expect.stringContaining(report)]);
     expect(source.status.warnings).toEqual([expect.stringContaining(report)]);
@@ -129,16 +130,18 @@ describe.skipIf(debian.missing !== undefined)('with Redis', () => {
       partition,
       offset: { ...offset, id: '2-0', count: 2 },
     }));
-    await using moved = new SourceDriver(redisSource, config({ 'on.gap': 'fail' }), { offsets });
+    await using moved = new SourceDriver(redisSource, config(), { offsets });
     expect(values(await moved.read(1))).toEqual(objects(3));
   });
 
   test('RedisStreamSource: reports a deleted stream once, and says that it waits for it', async () => {
     add(1, 3);
-    await using source = new SourceDriver(redisSource, config());
-    await source.read(2);
+    await using first = new SourceDriver(redisSource, config());
+    await first.read(2);
+    await first.stop();
     cli('DEL s');
-    await source.restart();
+    const accepted = await stopsAtGap(first, 'was deleted');
+    await using source = new SourceDriver(redisSource, config(accepted), { offsets: first.offsets });
     await until('it waits', () => source.status.note === 'waiting for streams that do not exist: s');
     add(3, 4);
     expect(values(await source.read(1))).toEqual(objects(3));
@@ -241,10 +244,12 @@ describe.skipIf(debian.missing !== undefined)('with Redis', () => {
   });
 
   test('RedisStreamSink: tombstones are entries with only the key', async () => {
-    for (const field of ['', 'id']) {
-      await using sink = new SinkDriver(redisSink, config({ 'key.field': field }));
-      await sink.put([{ topic: 't', key: 'k', value: null }]);
-    }
+    const tombstones = [{ topic: 't', key: 'k', value: null }];
+    expect(await failureOf(new SinkDriver(redisSink, config()).put(tombstones))).toMatch(
+      /^DataError: .*tombstone.*key.field/,
+    );
+    await using sink = new SinkDriver(redisSink, config({ 'key.field': 'id' }));
+    await sink.put(tombstones);
     expect(entries()).toEqual(['id k']);
   });
 

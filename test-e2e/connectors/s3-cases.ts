@@ -191,8 +191,8 @@ describe.skipIf((python.missing ?? seaweed.missing) !== undefined)('with Seaweed
   test('S3Sink: resumes within an object whose first records compaction has removed', async () => {
     await using first = driver({ 'flush.size': '10010' });
     await first.put(numbers(0, 10_010));
-    await using second = driver({ 'flush.size': '2' });
-    // The task gets nothing of a tombstone, as of a removed record.
+    await using second = driver({ 'flush.size': '2', 'errors.tolerance': 'all' });
+    // The task keeps nothing of a rejected record, as of a removed record.
     await second.put([...range(0, 10_005).map(() => ({ topic: 't', value: null })), ...numbers(10_005, 10_012)]);
     expect(await objects()).toEqual([range(0, 10_010), [10_010, 10_011]]);
   });
@@ -302,9 +302,9 @@ describe.skipIf((python.missing ?? seaweed.missing) !== undefined)('with Seaweed
     await request('/topics/t/partition=0/t%2B0%2B0000000000.json', { method: 'PUT', body: Buffer.from('0\n') });
     await using sink = driver({ 'flush.size': '1' });
     expect(await failureOf(sink.put(numbers(0, 1)))).toMatch(/^Error: .*0000000000 has other records/);
-    await using behind = driver({ 'flush.size': '1' });
+    await using behind = driver({ 'flush.size': '1', 'errors.tolerance': 'all' });
     await behind.put([{ topic: 't', value: null }, ...numbers(1, 2)]);
-    await using again = driver();
+    await using again = driver({ 'errors.tolerance': 'all' });
     const failure = await failureOf(again.put([{ topic: 't', value: null }, ...numbers(50, 51)]));
     expect(failure).toMatch(/^Error: .*0000000001 has other records/);
     expect(await objects()).toEqual([[0], [1]]);
@@ -346,7 +346,11 @@ describe.skipIf((python.missing ?? seaweed.missing) !== undefined)('with Seaweed
     expect(await failureOf(sink.put(numbers(0, 1)))).toMatch(/^Error: S3 answered 404 NoSuchBucket.*Create the bucket/);
   });
 
-  test('S3Sink: tombstones are in envelopes', async () => {
+  test('S3Sink: tombstones are in envelopes, and bad records without one', async () => {
+    for (const format of ['json', 'parquet'])
+      expect(await failureOf(driver({ format }).put([{ topic: 't', value: null }]))).toMatch(
+        /^DataError: .*record.form=envelope/,
+      );
     await using sink = driver({ 'record.form': 'envelope', 'flush.size': '1' });
     await sink.put([{ topic: 't', key: 'k', value: null, timestamp: 5, headers: [{ name: 'h', value: 1 }] }]);
     const headers = [{ name: 'h', value: 1 }];

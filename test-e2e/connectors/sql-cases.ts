@@ -1,5 +1,6 @@
 /** What the SQL sink and source do on each database. */
 
+import { randomUUID } from 'node:crypto';
 import { rootCertificates } from 'node:tls';
 import {
   ConfigError,
@@ -48,7 +49,7 @@ export type Product = 'sqlite' | 'mariadb' | 'postgresql';
 /** Returns what the cases do with a database. */
 export function toolsOf(product: Product, fixture: () => SqlFixture) {
   const sink = (config: RawConfig): SinkDriver =>
-    new SinkDriver(sqlSink, { ...fixture().settings, ...config }, fixture());
+    new SinkDriver(sqlSink, { name: randomUUID(), ...fixture().settings, ...config }, fixture());
   const source = (config: RawConfig, task = {}): SourceDriver =>
     new SourceDriver(
       sqlSource,
@@ -133,7 +134,7 @@ export function sqlCases(product: Product, fixture: () => SqlFixture): void {
 
   test('SqlSink: resumes', async () => {
     await sql('CREATE TABLE once (id INT)');
-    const config = { 'exactly.once': 'true', 'batch.size': '4' };
+    const config = { name: 'test', 'batch.size': '4' };
     await using task = sink(config);
     await using zombie = sink(config);
     await zombie.put(numbered('once', [0]));
@@ -142,16 +143,20 @@ export function sqlCases(product: Product, fixture: () => SqlFixture): void {
     await task.restart();
     await task.put(numbered('once', range(10, 12)));
     expect(await text('SELECT id FROM once ORDER BY id')).toEqual(range(0, 12).map(String));
-    expect(await text('SELECT * FROM moldau_connect_offsets')).toEqual(['test|once|0|12']);
+    expect(await text("SELECT * FROM moldau_connect_offsets WHERE topic = 'once'")).toEqual(['test|once|0|12|null']);
   });
 
   test('SqlSink: stores epochs in a table of an earlier version, and sets its offset back once', async () => {
-    await sql('CREATE TABLE rewound (id INT)');
-    const config = { 'exactly.once': 'true', 'offsets.table': 'rewound_offsets' };
+    await sql(
+      'CREATE TABLE rewound (id INT)',
+      `CREATE TABLE rewound_offsets (connector VARCHAR(99), topic VARCHAR(99), partition_id INT, next_offset BIGINT,
+        PRIMARY KEY (connector, topic, partition_id))`,
+    );
+    const config = { name: 'test', 'offsets.table': 'rewound_offsets' };
     const stored = () => text('SELECT * FROM rewound_offsets');
     await using task = sink(config);
     await task.put(numbered('rewound', [0, 1]));
-    expect(await stored()).toEqual(['test|rewound|0|2']);
+    expect(await stored()).toEqual(['test|rewound|0|2|null']);
     task.epoch = { topicId: 'id', leaderEpoch: 3 };
     await task.put(numbered('rewound', [2, 3]));
     expect(await stored()).toEqual(['test|rewound|0|4|4 3 id']);
@@ -168,7 +173,7 @@ export function sqlCases(product: Product, fixture: () => SqlFixture): void {
 
   test('SqlSink: skips no new record at an old offset after a restore of the cluster', async () => {
     await sql('CREATE TABLE restored (id INT)');
-    const config = { 'exactly.once': 'true', 'offsets.table': 'restored_offsets' };
+    const config = { name: 'test', 'offsets.table': 'restored_offsets' };
     await using before = sink(config);
     await before.put(numbered('restored', [0, 1]));
     await using after = sink(config);
@@ -222,7 +227,7 @@ export function sqlCases(product: Product, fixture: () => SqlFixture): void {
   });
 
   test('SqlSink: tasks', async () => {
-    const tasks = range(0, 3).map(() => sink({ ...KEYED, 'exactly.once': 'true', 'offsets.table': 'shared_offsets' }));
+    const tasks = range(0, 3).map(() => sink({ ...KEYED, name: 'test', 'offsets.table': 'shared_offsets' }));
     const put = (task: SinkDriver, at: number): Promise<void> =>
       task.put([{ topic: 'shared', partition: at, key: at, value: { [`c${at}`]: 'x' } }]);
     // A wait for SQLite's lock blocks the thread, and here the tasks share one.
@@ -351,7 +356,7 @@ export function sqlCases(product: Product, fixture: () => SqlFixture): void {
   let outage: Promise<{ errors: unknown[]; read: unknown[]; written: string[] }> | undefined;
   const lose = async (): Promise<Awaited<NonNullable<typeof outage>>> => {
     await sql('CREATE TABLE lost (id INT)');
-    await using writer = sink({ 'exactly.once': 'true', name: 'lost' });
+    await using writer = sink({});
     await using reader = source({ ...BY_ID, 'table.whitelist': 'lost' });
     await writer.put(numbered('lost', [1]));
     await reader.read(1);
@@ -403,7 +408,12 @@ export function sqlCases(product: Product, fixture: () => SqlFixture): void {
       await version('verify-ca', byAddress),
       await version('verify-full', trusting),
     ]).toEqual(Array(5).fill('TLSv1.3'));
-    expect(await version('allow')).toBeFalsy();
+    expect([await version('allow'), await version('disable')].filter(Boolean)).toEqual([]);
+    expect([await version('auto'), await version('auto', trusting)]).toEqual(['TLSv1.3', 'TLSv1.3']);
+    // This spelling reaches the same server, and counts as another host.
+    const remote = { 'connection.url': settings['connection.url']?.replace('localhost', '127.1') };
+    await expect(version('auto', remote)).rejects.toThrow(/self.signed.*ssl.truststore.certificates.*sslmode=require/);
+    await expect(version('auto', { ...remote, ...trusting })).rejects.toThrow(/altnames.*by a name/);
     await expect(version('verify-ca')).rejects.toMatchObject({
       name: 'Error',
       message: expect.stringMatching(/self.signed/),
@@ -412,7 +422,7 @@ export function sqlCases(product: Product, fixture: () => SqlFixture): void {
       /self.signed/,
     );
     await expect(version('prefer', trusting)).rejects.toThrow(/checks no certificate/);
-    await expect(version('verify-full', byAddress)).rejects.toThrow(/altnames|needs a host name/);
+    await expect(version('verify-full', byAddress)).rejects.toThrow(/altnames: IP: 127.0.0.1 /);
   });
 
   test('SqlSource: a server that does not answer counts as lost', async () => {

@@ -21,8 +21,8 @@ export function sqlServerCases(server: () => DatabaseServer, pgBouncer: Installe
     const session = async (): Promise<unknown> =>
       (await application.query({ sql: 'SELECT name, setting FROM pg_settings' })).rows;
     const before = await session();
-    const settings = { ...pool.settings, 'connection.sslmode': 'prefer' };
-    await using sink = new SinkDriver(sqlSink, { ...settings, ...KEYED, 'exactly.once': 'true' });
+    const { settings } = pool;
+    await using sink = new SinkDriver(sqlSink, { ...settings, ...KEYED });
     const value = { id: 1, at: '2020-01-02T03:04:05Z' };
     await sink.put([{ topic: 'pooled', key: 1, value }]);
     for (const mode of [BY_BOTH, BY_TIME]) {

@@ -1,5 +1,6 @@
 /** The SQL sink gives the result of writing each record alone, with exact values. */
 
+import { inspect } from 'node:util';
 import {
   type ConnectRecord,
   LOGICAL,
@@ -8,6 +9,7 @@ import {
   type Schema,
   type Struct,
   type Value,
+  withUnsent,
 } from '@moldau/connect';
 import { expect, test } from 'vitest';
 import { KEYED, numbered, type Product, type SqlFixture, toolsOf } from './sql-cases.ts';
@@ -56,14 +58,33 @@ export function sqlSinkCases(product: Product, fixture: () => SqlFixture): void 
     expect(updating.status.warnings.join()).toMatch(/no row to update/);
   });
 
-  test('SqlSink: a number without a schema keeps its digits, or the column that rounds it is named', async () => {
-    await sql(`CREATE TABLE money (amount ${product === 'sqlite' ? 'TEXT' : 'NUMERIC(20,2)'}, short NUMERIC(5,2))`);
-    await using task = sink({});
-    await task.put([
-      { topic: 'money', value: parseExactJson('{"amount":99999999999999.99,"short":1.00000000000000000001}') },
+  test('SqlSink: a number keeps its digits, or is refused by the name of the column that would round it', async () => {
+    await sql(
+      `CREATE TABLE money (amount ${product === 'sqlite' ? 'TEXT' : 'NUMERIC(20,2)'}, short NUMERIC(5,2), ratio DOUBLE PRECISION)`,
+    );
+    await using task = sink({ 'errors.tolerance': 'all' });
+    const texts = [
+      '{"amount":99999999999999.99,"ratio":0.10000000000000001}',
+      '{"short":1.00000000000000000001}',
+      '{"ratio":9007199254740993}',
+    ];
+    await task.put(texts.map((each) => ({ topic: 'money', value: parseExactJson(each) })));
+    expect(await text('SELECT amount, ratio FROM money')).toEqual(['99999999999999.99|0.1']);
+    expect(task.rejected.map(({ error }) => /"(\w+)" of "money" would round/.exec(error.message)?.[1])).toEqual([
+      'short',
+      'ratio',
     ]);
-    expect(await text('SELECT amount FROM money')).toEqual(['99999999999999.99']);
-    expect(task.status.warnings).toEqual([expect.stringMatching(/"short" of "money" rounds/)]);
+  });
+
+  test('SqlSink: a value that the source did not send stays in an upsert, and is refused in an insert', async () => {
+    await sql('CREATE TABLE notes (id INT PRIMARY KEY, n INT, body TEXT)', "INSERT INTO notes VALUES (1, 1, 'long')");
+    const update = (id: number): ConnectRecord[] => [
+      withUnsent({ topic: 'notes', key: id, value: { id, n: 2 } }, ['body']),
+    ];
+    await using task = sink(KEYED);
+    await task.put(update(1));
+    await expect(sink({}).put(update(2))).rejects.toThrow(/"body".*REPLICA IDENTITY FULL/);
+    expect(await text('SELECT * FROM notes')).toEqual(['1|2|long']);
   });
 
   test("SqlSink: Confluent's settings for times, names, defaults and text", async () => {
@@ -87,7 +108,63 @@ export function sqlSinkCases(product: Product, fixture: () => SqlFixture): void 
     expect(await text('SELECT At, N FROM Mixed ORDER BY N')).toEqual(['1970-01-01 01:00:00.000001|a', 'null|b']);
   });
 
+  test('SqlSink: the error for a rejected row quotes none of its values', async () => {
+    const trigger = {
+      sqlite: ['CREATE TRIGGER refuse BEFORE INSERT ON cards WHEN NEW.id = 9 BEGIN SELECT RAISE(ABORT, NEW.card); END'],
+      mariadb: [
+        `CREATE TRIGGER refuse BEFORE INSERT ON cards FOR EACH ROW
+          IF NEW.id = 9 THEN SIGNAL SQLSTATE '45000' SET MESSAGE_TEXT = NEW.card, MYSQL_ERRNO = 5000; END IF`,
+      ],
+      postgresql: [
+        `CREATE FUNCTION refuse() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN RAISE check_violation USING MESSAGE = NEW.card; END $$`,
+        'CREATE TRIGGER refuse BEFORE INSERT ON cards FOR EACH ROW WHEN (NEW.id = 9) EXECUTE FUNCTION refuse()',
+      ],
+    }[product];
+    await sql('CREATE TABLE cards (id INTEGER PRIMARY KEY, card VARCHAR(30) UNIQUE, at DATE)', ...trigger);
+    const card = '4111x1111';
+    const values = [
+      { id: 1, card },
+      { id: 2, card },
+      { id: card },
+      { id: 9, card: `${card}9` },
+      { id: 4111n * 10n ** 30n },
+      { id: 3, at: card },
+    ];
+    await using task = sink({ 'errors.tolerance': 'all' });
+    await task.put(values.map((value) => ({ topic: 'cards', value })));
+    const texts = task.rejected.map(({ error }) => inspect([error.message, Object(error.cause).message]));
+    expect(texts).toHaveLength(product === 'sqlite' ? 4 : 5);
+    expect(texts.join()).not.toContain('4111');
+    expect(texts[0]).toContain('card');
+    if (product !== 'sqlite') expect(texts[1]).toMatch(/column.*["`']id["`']/);
+  });
+
   if (product === 'sqlite') return;
+
+  test('SqlSink: a user who may not create the table of offsets is told the statement', async () => {
+    await sql(
+      'CREATE TABLE paid (id INT)',
+      ...(product === 'mariadb'
+        ? [
+            "CREATE USER modest IDENTIFIED BY 'm'",
+            "INSERT INTO mysql.db (Host, Db, User, Select_priv, Insert_priv, Update_priv) VALUES ('%', 'test', 'modest', 'Y', 'Y', 'Y')",
+            'FLUSH PRIVILEGES',
+          ]
+        : ["CREATE USER modest PASSWORD 'm'", 'GRANT INSERT ON paid TO modest']),
+    );
+    await using task = sink({
+      'connection.user': 'modest',
+      'connection.password': 'm',
+      'offsets.table': 'given_offsets',
+    });
+    const error = await task.put(numbered('paid', [1])).catch((error) => error);
+    const [statement = ''] = /CREATE TABLE .*/.exec(error.message) ?? [];
+    await sql(statement);
+    if (product === 'postgresql') await sql('GRANT SELECT, INSERT, UPDATE ON given_offsets TO modest');
+    await task.put([]);
+    await task.restart();
+    expect(await text('SELECT id FROM paid')).toEqual(['1']);
+  });
 
   test("SqlSink: Debezium's logical types and arrays fit their columns", async () => {
     type Case = [type: string, schema: Schema, value: Value, literal: string];
@@ -161,7 +238,7 @@ export function sqlSinkCases(product: Product, fixture: () => SqlFixture): void 
   test('SqlSink: a server that is read-only for a while is tried again', async () => {
     await sql(
       "CREATE USER writer IDENTIFIED BY 'w'",
-      "INSERT INTO mysql.db (Host, Db, User, Select_priv, Insert_priv) VALUES ('%', 'test', 'writer', 'Y', 'Y')",
+      "INSERT INTO mysql.db (Host, Db, User, Select_priv, Insert_priv, Update_priv) VALUES ('%', 'test', 'writer', 'Y', 'Y', 'Y')",
       'FLUSH PRIVILEGES',
     );
     await sql('CREATE TABLE demoted (id INT)', 'SET GLOBAL read_only = 1');

@@ -6,6 +6,7 @@ import { describe, expect, onTestFinished, test } from 'vitest';
 import { connectTo, runOn } from '../support/databases.ts';
 import { nightlyUnless } from '../support/tier.ts';
 import { until } from '../support/until.ts';
+import { stopsAtGap } from './gaps.ts';
 import { BY_BOTH, BY_ID, BY_TIME, ids, type Product, QUIET_MS, range, type SqlFixture, toolsOf } from './sql-cases.ts';
 
 /** Waits until the note or a warning matches. No record may come meanwhile. */
@@ -95,24 +96,28 @@ export function sqlSourceCases(product: Product, fixture: () => SqlFixture): voi
         fill(0, 3),
         'CREATE VIEW refilled_view AS SELECT * FROM refilled',
       );
-      const config = { ...BY_ID, 'on.gap': 'warn' };
-      await using table = from('refilled', config);
-      await using view = from('refilled_view', config);
-      await using query = source({ ...config, query: 'SELECT * FROM refilled', 'topic.prefix': 't' });
-      const warningsAfter = async (...statements: string[]): Promise<string[]> => {
+      await using table = from('refilled', BY_ID);
+      await using view = from('refilled_view', BY_ID);
+      await using query = source({ ...BY_ID, query: 'SELECT * FROM refilled', 'topic.prefix': 't' });
+      /** Returns the error of each task, or its warnings. */
+      const reportsAfter = async (...statements: string[]): Promise<string[]> => {
         await sql(...statements);
-        for (const task of [table, view, query]) await task.read(1).then(() => task.stop());
-        return [table, view, query].map(({ status }) => status.warnings.join());
+        const reports: string[] = [];
+        for (const task of [table, view, query]) {
+          reports.push(await task.read(1).then(() => task.status.warnings.join(), String));
+          await task.stop();
+        }
+        return reports;
       };
-      await warningsAfter();
+      await reportsAfter();
       expect(
-        await warningsAfter('UPDATE refilled SET n = 1 WHERE id = 2', 'INSERT INTO refilled VALUES (3, 0)'),
+        await reportsAfter('UPDATE refilled SET n = 1 WHERE id = 2', 'INSERT INTO refilled VALUES (3, 0)'),
       ).toEqual(['', '', '']);
-      for (const warnings of await warningsAfter(
+      for (const report of await reportsAfter(
         `${product === 'sqlite' ? 'DELETE FROM' : 'TRUNCATE'} refilled`,
         fill(7, 5),
       ))
-        expect(warnings).toMatch(/was (replaced or )?refilled/);
+        expect(report).toMatch(/was (replaced or )?refilled/);
     });
 
     test.each([BY_ID, BY_TIME, BY_BOTH])(
@@ -128,11 +133,13 @@ export function sqlSourceCases(product: Product, fixture: () => SqlFixture): voi
         await task.read(3);
         await task.stop();
         await sql(insert(2), insert(5));
-        await expect(task.read(1)).rejects.toThrow(/rows behind the offset.*on.gap=warn/);
+        const accepted = await stopsAtGap(task, 'rows behind the offset');
         const offset = task.offsets[0]?.offset ?? {};
-        await using warned = from('behind', { ...mode, 'on.gap': 'warn' }, offset);
+        await using warned = from('behind', { ...mode, ...accepted }, offset);
         expect(ids(await warned.read(1))).toContain(5);
         expect(warned.status.warnings.join()).toMatch(/rows behind the offset/);
+        await sql(insert(0).replace('2020-01-00', '2019-01-01'));
+        await expect(warned.readFor(AUDIT_MS)).rejects.toThrow('rows behind the offset');
         await using lowered = from('behind', mode, { ...offset, incrementing: 1, timestamp: '2020-01-01 00:00:00' });
         expect(ids(await lowered.read(4))).toEqual([2, 3, 4, 5]);
       },
@@ -351,18 +358,18 @@ export function sqlSourceCases(product: Product, fixture: () => SqlFixture): voi
     await expect(impatient.read(1, AUDIT_MS)).rejects.toThrow(/rows behind the offset/);
   });
 
-  test('SqlSource: NaN is null with a warning, and numeric.mapping chooses types', async () => {
+  test('SqlSource: NaN in a Decimal is a bad record, and numeric.mapping chooses types', async () => {
     await sql(
       'CREATE TABLE nan (id numeric(4), n numeric(10,2), wide numeric(30,1))',
       "INSERT INTO nan VALUES (1, 'NaN', 1), (2, 1.5, 1)",
     );
-    await using task = from('nan', BY_ID);
-    expect(await task.read(2)).toMatchObject([{ value: { n: null } }, { value: { n: '1.50' } }]);
-    expect(task.status.warnings.join()).toMatch(/"n" of the table "nan" has NaN/);
+    await expect(from('nan', BY_ID).read(1)).rejects.toThrow(/"n".*decimal.handling.mode=string/);
+    await using task = from('nan', { ...BY_ID, 'decimal.handling.mode': 'string' });
+    expect(await task.read(2)).toMatchObject([{ value: { n: 'NaN' } }, { value: { n: '1.50' } }]);
     const rest = { precision_only: ['1.50', '1.0'], best_fit: [1.5, '1.0'], best_fit_eager_double: [1.5, 1] };
     for (const [mapping, [n, wide]] of Object.entries(rest)) {
-      await using mapped = from('nan', { ...BY_ID, 'numeric.mapping': mapping });
-      expect((await mapped.read(2))[1]?.value).toEqual({ id: 2, n, wide });
+      await using mapped = from('nan', { ...BY_ID, 'numeric.mapping': mapping, 'errors.tolerance': 'all' });
+      expect((await mapped.read(1)).at(-1)?.value).toEqual({ id: 2, n, wide });
     }
   });
 

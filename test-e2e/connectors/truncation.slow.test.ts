@@ -7,6 +7,7 @@ import { SourceDriver, startWorker } from '@moldau/connect';
 import { CONNECTORS_ENTRY_FILE, kafkaSource } from '@moldau/connectors';
 import { startCluster } from '@moldau/testing';
 import { expect, onTestFinished, test, vi } from 'vitest';
+import { stopsAtGap } from './gaps.ts';
 
 const POLL = { timeout: 30_000 };
 const DOUBT = /from offset 1 on.*Records before that offset may differ too/;
@@ -36,10 +37,8 @@ test('truncation: a sink and KafkaSource say that earlier records may differ, if
   await cluster.stop(1);
   await cluster.start(1);
   await send(1);
-  await using source = new SourceDriver(kafkaSource, {
-    'source.bootstrap.servers': cluster.kafka.join(),
-    'source.topics': 'events',
-  });
+  const config = { 'source.bootstrap.servers': cluster.kafka.join(), 'source.topics': 'events' };
+  await using source = new SourceDriver(kafkaSource, config);
   await source.read(2, POLL.timeout);
   await source.stop();
   {
@@ -48,7 +47,6 @@ test('truncation: a sink and KafkaSource say that earlier records may differ, if
       'connector.class': 'SqlSink',
       topics: 'events',
       'connection.url': `jdbc:sqlite:${join(folder, 'copy.db')}`,
-      'exactly.once': 'true',
       'value.converter': 'JsonConverter',
       'value.converter.schemas.enable': 'false',
     });
@@ -62,8 +60,13 @@ test('truncation: a sink and KafkaSource say that earlier records may differ, if
   await cluster.start(1);
   await send(2);
 
-  await source.read(1, POLL.timeout);
-  expect(source.status.warnings).toEqual([expect.stringMatching(DOUBT)]);
+  await using next = new SourceDriver(
+    kafkaSource,
+    { ...config, ...(await stopsAtGap(source, DOUBT)) },
+    { offsets: source.offsets },
+  );
+  await next.read(1, POLL.timeout);
+  expect(next.status.warnings).toEqual([expect.stringMatching(DOUBT)]);
   await using worker = await start();
   await expect.poll(async () => (await fetch(`${worker.url}/connectors/copy/status`)).text(), POLL).toMatch(DOUBT);
 });

@@ -51,7 +51,6 @@ export function uncleanElectionCases(server: () => DatabaseServer): void {
       ...server().settings,
       'connector.class': 'SqlSink',
       topics: 'elected',
-      'exactly.once': 'true',
       'offsets.table': 'elected_offsets',
       'value.converter': 'JsonConverter',
       'value.converter.schemas.enable': 'false',

@@ -7,6 +7,7 @@ import { CONNECTORS_ENTRY_FILE, kafkaSource } from '@moldau/connectors';
 import { int64, streams, topic } from '@moldau/streams';
 import type { Cluster } from '@moldau/testing';
 import { expect, onTestFinished, test } from 'vitest';
+import { stopsAtGap } from '../connectors/gaps.ts';
 import { moldau } from '../support/command.ts';
 import { NIGHTLY, sampled } from '../support/tier.ts';
 import { sharedBucket } from './shared-bucket.ts';
@@ -116,9 +117,9 @@ test('restore: KafkaSource reports the lost records, and copies those that have 
   await say(cluster, 'wxyz');
 
   const gap = 'has lost copied records from offset 2 on';
-  await using strict = new SourceDriver(kafkaSource, { ...config(cluster), 'on.gap': 'fail' }, { offsets });
-  await expect(strict.read(1, 30_000)).rejects.toThrow(gap);
-  await using source = new SourceDriver(kafkaSource, config(cluster), { offsets });
+  await using strict = new SourceDriver(kafkaSource, config(cluster), { offsets });
+  const accepted = await stopsAtGap(strict, gap);
+  await using source = new SourceDriver(kafkaSource, { ...config(cluster), ...accepted }, { offsets });
   const records = await source.read(4, 30_000);
   expect(records.map(({ key }) => Buffer.from(key as Uint8Array)).join('')).toBe('wxyz');
   expect(source.status.warnings).toEqual([expect.stringContaining(gap)]);
@@ -143,7 +144,6 @@ test('restore: SqlSink comes back in a new worker, skips no new record, and warn
     'connector.class': 'SqlSink',
     topics: 'events',
     'connection.url': `jdbc:sqlite:${file}`,
-    'exactly.once': 'true',
     'key.converter': 'StringConverter',
     'value.converter': 'JsonConverter',
     'value.converter.schemas.enable': 'false',

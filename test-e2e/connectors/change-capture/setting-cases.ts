@@ -68,11 +68,12 @@ export function settingCases(server: () => DatabaseServer): void {
     expect(task.records.map((record) => eventOf(record).after)).toMatchObject([row, row]);
   });
 
-  test('NaN in a decimal is null, with a warning', async () => {
+  test('NaN in a Decimal is a bad record, which the mode string keeps', async () => {
     await sql("CREATE TABLE t (id int PRIMARY KEY, n numeric(10, 2)); INSERT INTO t VALUES (1, 'NaN'), (2, 1)");
-    await using task = await new Capture(server()).streaming();
-    expect(task.records.map((record) => eventOf(record).after)).toMatchObject([{ n: null }, { n: '1.00' }]);
-    await task.warns(/public.t.n .*NaN/);
+    await using strict = new Capture(server());
+    await strict.fails(/Column "n".*decimal.handling.mode=string/);
+    await using task = await new Capture(server(), { 'decimal.handling.mode': 'string' }, strict.offsets).streaming();
+    expect(task.records.map((record) => eventOf(record).after)).toMatchObject([{ n: 'NaN' }, { n: '1.00' }]);
   });
 
   test.each([

@@ -81,7 +81,7 @@ export function tableCases(server: () => DatabaseServer): void {
       'TABLE t',
       "ALTER PUBLICATION p SET (publish = 'update, delete'); INSERT INTO t VALUES (12)",
       /does not publish insert/,
-      "ALTER PUBLICATION p SET (publish = 'insert, update, delete')",
+      "ALTER PUBLICATION p SET (publish = 'insert, update, delete, truncate')",
     ],
   ])(
     "a table of the user's publication that %s stops the task until it is mended",
@@ -184,7 +184,8 @@ export function tableCases(server: () => DatabaseServer): void {
     await sql(PARTITIONED);
     await using task = await new Capture(server(), ONLY_T).streaming();
     await sql('TRUNCATE t; ALTER TABLE t ADD n int DEFAULT 5; DROP TABLE t1');
-    for (const warning of [/truncated/, /columns of .*"t" have changed/, /lost a partition/]) await task.warns(warning);
+    await task.delivers('t t ');
+    for (const warning of [/columns of .*"t" have changed/, /lost a partition/]) await task.warns(warning);
     await sql('ALTER TABLE t RENAME TO n');
     await task.warns(/public.t of table.include.list matches nothing/);
   });

@@ -1,13 +1,14 @@
 export { BUILT_IN_PLUGINS } from './built-in-plugins.ts';
 export { loadAvroEncoder } from './converters/registry/avro-encoder.ts';
 export { DataError } from './data/data-error.ts';
-export { type ExactNumber, isExactNumber } from './data/exact-number.ts';
+export { type ExactNumber, fitsDouble, isExactNumber } from './data/exact-number.ts';
 export { parseExactJson, parseJson } from './data/json.ts';
 export { stringifyJson, writeJson } from './data/json-writer.ts';
 export type { ConnectRecord, Header, Origin, RecordEpoch, SinkRecord, StoredOffset } from './data/record.ts';
 export { type Field, LOGICAL, type PrimitiveType, type Schema, type Struct, type Value } from './data/schema.ts';
 export { textOf } from './data/text.ts';
 export { TIME_UNITS } from './data/time.ts';
+export { DEBEZIUM_PLACEHOLDER, unsentOf, withoutPlaceholders, withUnsent } from './data/unsent.ts';
 export { type Data, fieldOf, isList, isMap, isStruct, wholeNumber } from './data/value.ts';
 export { allowedPath } from './sdk/allowed-path.ts';
 export { idleIf, problemOf } from './sdk/built-in.ts';

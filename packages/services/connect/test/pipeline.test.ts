@@ -3,8 +3,10 @@ import { expect, test } from 'vitest';
 import {
   BUILT_IN_PLUGINS,
   COMMON_FIELDS,
+  type ConnectRecord,
   configOf,
   type Data,
+  DEBEZIUM_PLACEHOLDER,
   definePredicate,
   defineSink,
   defineTransform,
@@ -12,6 +14,7 @@ import {
   parseExactJson,
   type RawConfig,
   stringifyJson,
+  withUnsent,
 } from '../src/index.ts';
 import { Pipeline } from '../src/tasks/pipeline.ts';
 import { TaskNotices } from '../src/tasks/task-notices.ts';
@@ -71,19 +74,59 @@ test('exact numbers: one that a double holds stays a number', () => {
 });
 
 test.each<[string, RawConfig, RawConfig, string]>([
-  ['Plain', {}, { 'connector.class': 'Plain' }, '99999999999999.98'],
+  ['Plain', {}, { 'connector.class': 'Plain' }, '0.1'],
   ['Type', { type: 'Type' }, {}, '"number"'],
   [
     'IsNumber',
     { type: 'HoistField$Value', field: 'a', predicate: 'p' },
     { predicates: 'p', 'predicates.p.type': 'IsNumber' },
-    `{"a":${AMOUNT}}`,
+    '{"a":0.10000000000000001}',
   ],
 ])(
-  'exact numbers: the plugin %s does not ask for them, so it gets a double and the task warns',
+  'exact numbers: the plugin %s does not ask for them, so it gets only those that fit a double',
   async (name, transform, others, output) => {
-    const { toSink, notices } = pipelineOf(transform, others);
-    expect([await toSink(AMOUNT), notices.warnings]).toEqual([output, [expect.stringContaining(name)]]);
+    const { toSink } = pipelineOf(transform, others);
+    expect(await toSink('0.10000000000000001')).toBe(output);
+    await expect(toSink(AMOUNT)).rejects.toThrow(`${name} does not declare exactNumbers`);
+  },
+);
+
+test.each(['9007199254740993', AMOUNT])(
+  'exact numbers: %s is refused where a schema or a converter has a double',
+  async (text) => {
+    const typed = pipelineOf({}, { 'value.converter.schemas.enable': 'true' });
+    await expect(typed.toSink(`{"schema":{"type":"double"},"payload":${text}}`)).rejects.toThrow('more digits');
+    const binary = pipelineOf({}, { 'value.converter': 'DoubleConverter' });
+    await expect(binary.fromSource({ value: parseExactJson(text) })).rejects.toThrow('more digits');
+  },
+);
+
+test.each([
+  ['{"id":1,"text":"X","list":["X"],"bytes":"B"}', '{"id":1}'],
+  [
+    '{"before":null,"after":{"id":1,"text":"X"},"source":{},"op":"u"}',
+    '{"before":null,"after":{"id":1},"source":{},"op":"u"}',
+  ],
+  ['{"note":"about X"}', '{"note":"about X"}'],
+])("unsent values: with Debezium's placeholder for X, a sink gets %s as %s", async (input, output) => {
+  const filled = (text: string): string =>
+    text.replaceAll('X', DEBEZIUM_PLACEHOLDER).replace('"B"', `"${btoa(DEBEZIUM_PLACEHOLDER)}"`);
+  expect(await pipelineOf().toSink(filled(input))).toBe(filled(output));
+});
+
+test.each(['AvroConverter', 'ProtobufConverter'])(
+  'unsent values: %s refuses a row that lacks one',
+  async (converter) => {
+    const fields = ['id', 'text'].map((name) => ({ name, schema: { type: 'string', optional: true } as const }));
+    const { value, valueSchema } = withUnsent<ConnectRecord>(
+      { topic: 't', value: { id: '1' }, valueSchema: { type: 'struct', fields } },
+      ['text'],
+    );
+    const { fromSource } = pipelineOf(
+      {},
+      { 'value.converter': converter, 'value.converter.schema.registry.url': 'http://127.0.0.1:1' },
+    );
+    await expect(fromSource({ value, schema: valueSchema })).rejects.toThrow(/value of text.*REPLICA IDENTITY FULL/);
   },
 );
 

@@ -46,6 +46,14 @@ function source(config: RawConfig = {}, options: SourceDriverOptions = {}) {
   return { driver, read };
 }
 
+/** Expects a source to stop at a gap, and returns one that accepts it. */
+async function pastGap({ driver, read }: ReturnType<typeof source>, what: string): Promise<ReturnType<typeof source>> {
+  const failure = await read(1).catch(String);
+  expect(failure).toContain(what);
+  const [, ids = ''] = /add (\S+) to accepted.gaps/.exec(String(failure)) ?? [];
+  return source({ 'accepted.gaps': ids }, { offsets: driver.offsets });
+}
+
 function sink(config: RawConfig = {}) {
   const driver = new SinkDriver(fileSink, { file: 'a.log', ...config }, { directories: [folder] });
   onTestFinished(() => driver.stop());
@@ -158,12 +166,15 @@ test.each(
   CHANGES.flatMap(([name, change, expected]) =>
     ['runs', 'is stopped'].map((when) => ({ name, when, change, expected })),
   ),
-)('FileSource: follows a file that is $name while the task $when', async ({ when, change, expected }) => {
+)('FileSource: follows a file that is $name while the task $when', async ({ name, when, change, expected }) => {
   writeFileSync(file, 'one\n');
-  const { driver, read } = source();
-  await read(1);
-  if (when !== 'runs') await driver.stop();
+  const first = source();
+  await first.read(1);
+  if (when !== 'runs') await first.driver.stop();
   change();
+  // A running task still has a deleted file open.
+  const isGap = name.startsWith('truncated') || (name === 'deleted' && when !== 'runs');
+  const { driver, read } = isGap ? await pastGap(first, 'was truncated or replaced') : first;
   expect(await read(expected.length)).toEqual(expected);
   await driver.restart();
   appendFileSync(file, 'end\n');
@@ -180,14 +191,15 @@ test.each([
   };
   writeAt(`${file}.4`, 'older\n', 1);
   writeAt(file, 'one\n', 2);
-  const { driver, read } = source();
-  await read(1);
-  await driver.stop();
+  const first = source();
+  await first.read(1);
+  await first.driver.stop();
   renameSync(file, `${file}.3`);
   writeAt(file + suffix, 'two\n', 3);
   writeAt(`${file}.1`, 'three\n', 4);
   writeAt(`${file}.bak`, 'no rotation\n', 5);
   writeAt(file, 'four\n', 6);
+  const { driver, read } = warnings.length > 0 ? await pastGap(first, 'is compressed') : first;
   for (const line of expected) {
     expect(await read(1)).toEqual([line]);
     await driver.restart();
@@ -195,12 +207,16 @@ test.each([
   expect(driver.status.warnings).toEqual(warnings);
 });
 
-test('FileSource: reports a file that was overwritten', async () => {
+test('FileSource: stops each time that its file is overwritten', async () => {
   writeFileSync(file, 'one\n');
-  const { driver, read } = source({ 'on.gap': 'fail' });
-  await read(1);
-  await driver.stop();
+  const first = source();
+  await first.read(1);
+  await first.driver.stop();
   writeFileSync(file, 'other\n');
+  const { driver, read } = await pastGap(first, 'was truncated or replaced');
+  expect(await read(1)).toEqual(['other']);
+  await driver.stop();
+  writeFileSync(file, 'the third\n');
   await expect(read(1)).rejects.toThrow('was truncated or replaced');
 });
 

@@ -30,14 +30,19 @@ test('unwrap: a row gets fields of the envelope, and loses its unavailable value
   expect(row).toEqual({ id: 1, __op: 'u', __table: 't', __ts_ms: 6, __source_ts_ms: 5 });
 });
 
-test('unwrap: a truncate is dropped, another record passes, and an event without its row is rejected', () => {
-  expect([unwrap({}, { op: 't', source }), unwrap({}, { op: 'x' }), unwrap({}, 'text')]).toEqual([
-    'dropped',
-    { op: 'x' },
-    'text',
-  ]);
+test('unwrap: a truncate that may be skipped is dropped, another record passes, and an event without its row is rejected', () => {
+  expect([
+    unwrap({ 'truncate.handling.mode': 'skip' }, { op: 't', source }),
+    unwrap({}, { op: 'x' }),
+    unwrap({}, 'text'),
+  ]).toEqual(['dropped', { op: 'x' }, 'text']);
   expect(() => unwrap({}, { op: 'c', after: null, source })).toThrow(DataError);
   expect(() => unwrap({ 'add.fields': 'absent' }, { op: 'c', after: {}, source })).toThrow(DataError);
+});
+
+test('unwrap: a truncate is a bad record, unless deletes are dropped too', () => {
+  expect(() => unwrap({}, { op: 't', source })).toThrow(/truncated.*empty its copy/);
+  expect(unwrap({ 'delete.tombstone.handling.mode': 'drop' }, { op: 't', source })).toBe('dropped');
 });
 
 test('offset of change capture: a stored sample is read and written again', () => {

@@ -53,7 +53,7 @@ test.each([
       'connection.url': `jdbc:sqlite:${name}`,
       'table.name.format': 't',
     },
-    ...{ 'value.converter': 'JsonConverter', 'value.converter.schemas.enable': 'false', 'exactly.once': 'true' },
+    ...{ 'value.converter': 'JsonConverter', 'value.converter.schemas.enable': 'false' },
     ...{ 'errors.tolerance': 'all', 'errors.deadletterqueue.topic.name': letters },
   });
   const created = await fetch(`${url}/config`, {

@@ -1,4 +1,6 @@
+import { configOf } from '@moldau/connect';
 import { expect, test } from 'vitest';
+import { DATABASE_FIELDS, serverOf } from '../src/postgres-cdc/database-fields.ts';
 import { negotiateTls, type Server } from '../src/sql/server.ts';
 
 const SERVER: Server = {
@@ -19,4 +21,27 @@ test.each([
   const open = ({ sslMode }: Server): Promise<never> =>
     Promise.reject(new Error(sslMode === 'require' ? withTls : 'must be a replication role'));
   await expect(negotiateTls(SERVER, open)).rejects.toMatchObject({ message: expected });
+});
+
+test.each([
+  ['localhost', {}, 'prefer'],
+  ['127.0.0.2', {}, 'prefer'],
+  ['::1', {}, 'prefer'],
+  ['db.example.com', {}, 'verify-full'],
+  ['10.0.0.1', {}, 'verify-full'],
+  ['db.example.com', { 'database.sslmode': 'disable' }, 'disable'],
+])('sslmode: %s with %j has the mode %s', (host, more, sslMode) => {
+  const settings = { 'database.hostname': host, 'database.user': 'ann', 'database.dbname': 'shop', ...more };
+  const tls = { rejectUnauthorized: sslMode === 'verify-full' };
+  expect(serverOf(configOf({ config: DATABASE_FIELDS }, settings))).toMatchObject({ sslMode, tls });
+});
+
+test('sslmode: a server without TLS gets no login in clear text, and the error has the remedy', async () => {
+  const tried: string[] = [];
+  const open = ({ sslMode }: Server): Promise<never> => {
+    tried.push(sslMode);
+    return Promise.reject(new Error('The server does not support SSL connections'));
+  };
+  await expect(negotiateTls({ ...SERVER, sslMode: 'verify-full' }, open)).rejects.toThrow('set sslmode=disable');
+  expect(tried).toEqual(['verify-full']);
 });

@@ -25,3 +25,7 @@ test.each(['sslcrl=revoked.pem', 'gssencmode=require', 'options=-c%20role%3Dx', 
   'database URL: %s is refused, because it would not have its effect',
   (query) => expect(read(query)).rejects.toThrow('is not supported'),
 );
+
+test('database URL: without a word on TLS the default of the connector applies', async () => {
+  expect(await read('')).not.toHaveProperty(['database.sslmode']);
+});

@@ -77,7 +77,6 @@ export async function startConnectors({
       'connection.url': `sqlite:${DATABASE}`,
       'auto.create': 'true',
       'auto.evolve': 'true',
-      'exactly.once': 'true',
       'errors.tolerance': 'all',
     });
     return worker;

@@ -2,7 +2,7 @@
 
 import { type Json, unreachable } from '@moldau/base';
 import { DataError } from '../data/data-error.ts';
-import { numberOf, parseJsonWith } from '../data/json.ts';
+import { exactNumberOf, parseJsonWith } from '../data/json.ts';
 import { decimalFromBytes, decimalText, floatOf, integerOf } from '../data/numbers.ts';
 import { type Field, LOGICAL, type PrimitiveType, type Schema, type Value } from '../data/schema.ts';
 import { inField, insteadOfNull, mismatch } from '../data/value.ts';
@@ -123,7 +123,7 @@ function pairsOf(node: Node): readonly (readonly Node[])[] {
 }
 
 function toPlainValue(node: Node): unknown {
-  return node instanceof Literal ? numberOf(node.text) : node;
+  return node instanceof Literal ? exactNumberOf(node.text) : node;
 }
 
 function readPrimitive(value: unknown, type: PrimitiveType): Value {

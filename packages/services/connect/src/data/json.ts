@@ -2,7 +2,7 @@
 
 import { JSON_DEPTH_MAX, type Json, JsonError, NUMBER_LENGTH_MAX, parseJson as parseExactly } from '@moldau/base';
 import { DataError } from './data-error.ts';
-import { exactNumber } from './exact-number.ts';
+import { digitsOf, exactNumber } from './exact-number.ts';
 import type { Value } from './schema.ts';
 import { wholeNumber } from './value.ts';
 
@@ -18,15 +18,13 @@ export function parseJson(text: string): Value {
 
 /** Like `parseJson`, but a number that a double would change becomes an `ExactNumber`. */
 export function parseExactJson(text: string): Value {
-  return parseJsonWith(text, (literal) => {
-    const number = numberOf(literal);
-    return typeof number === 'bigint' || digitsOf(String(number)) === digitsOf(literal) ? number : exactNumber(literal);
-  });
+  return parseJsonWith(text, exactNumberOf);
 }
 
-/** Returns the significant digits of a number. If its nearest double has the same ones, it also has the same exponent. */
-function digitsOf(literal: string): string {
-  return /[1-9](?:\d*[1-9])?/.exec(literal.replace('.', '').replace(/e.*/i, ''))?.[0] ?? '';
+/** Returns the value of a number in JSON, with all its digits. */
+export function exactNumberOf(literal: string): Value {
+  const number = numberOf(literal);
+  return typeof number === 'bigint' || digitsOf(String(number)) === digitsOf(literal) ? number : exactNumber(literal);
 }
 
 /** Parses JSON text. `exact` makes the value of each number whose digits a double may not hold. */
@@ -49,8 +47,7 @@ const PROBLEMS: Readonly<Record<JsonError['kind'], string>> = {
   number: `A number has more than ${NUMBER_LENGTH_MAX} characters.`,
 };
 
-/** Returns the value of a number in JSON. */
-export function numberOf(literal: string): number | bigint {
+function numberOf(literal: string): number | bigint {
   // Some programs write every number with a point.
   const [, whole] = /^(-?\d+)(?:\.0+)?$/.exec(literal) ?? [];
   if (whole !== undefined) return wholeNumber(BigInt(whole));

@@ -8,7 +8,7 @@ import {
   unscaledToBytes,
 } from '@moldau/base';
 import { DataError } from './data-error.ts';
-import { isExactNumber } from './exact-number.ts';
+import { doubleOf, isExactNumber } from './exact-number.ts';
 import type { Schema } from './schema.ts';
 import { mismatch, wholeNumber } from './value.ts';
 
@@ -33,10 +33,11 @@ export function integerOf(value: unknown, type: IntegerType): number | bigint {
 
 /** Returns a number in the precision of a type. A float32 gets the fewest digits that identify it: 0.1, not 0.10000000149. */
 export function floatOf(value: unknown, type: FloatType): number {
-  if (isExactNumber(value)) return floatOf(Number(value.rawJSON), type);
-  if (typeof value !== 'number' && typeof value !== 'bigint') throw mismatch(`a ${type}`, value);
-  if (type === 'float64') return Number(value);
-  const rounded = Math.fround(Number(value));
+  if (isExactNumber(value)) return floatOf(doubleOf(value.rawJSON), type);
+  if (typeof value === 'bigint') return floatOf(doubleOf(String(value)), type);
+  if (typeof value !== 'number') throw mismatch(`a ${type}`, value);
+  if (type === 'float64') return value;
+  const rounded = Math.fround(value);
   for (let digits = 1; digits <= 9 && rounded !== 0; digits++) {
     const short = Number(rounded.toPrecision(digits));
     if (Math.fround(short) === rounded) return short;

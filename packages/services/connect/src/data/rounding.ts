@@ -1,10 +1,10 @@
-/** Replaces exact numbers for those who cannot take them. */
-import { isExactNumber } from './exact-number.ts';
+/** Replaces exact numbers for those who cannot take them. Each function throws `DataError` rather than lose a digit. */
+import { doubleOf, isExactNumber } from './exact-number.ts';
 import type { ConnectRecord } from './record.ts';
 import { LOGICAL, type Schema, type Value } from './schema.ts';
 import { checkDepth, type Data, isList, isMap, isStruct } from './value.ts';
 
-/** Returns the record with the nearest doubles, or the same record if it has no exact number. */
+/** Returns the record with doubles, or the same record if it has no exact number. */
 export function roundedRecord<R extends ConnectRecord>(record: R): R {
   const { key = null, keySchema, value, valueSchema, headers } = record;
   const parts = [{ value: key, schema: keySchema }, { value, schema: valueSchema }, ...(headers ?? [])];
@@ -35,7 +35,7 @@ function hasExactNumber(value: Value, depth: number): boolean {
 
 function settled(value: Value, target?: Schema): Value {
   if (isExactNumber(value))
-    return target?.name === LOGICAL.decimal || target?.type === 'string' ? value.rawJSON : Number(value.rawJSON);
+    return target?.name === LOGICAL.decimal || target?.type === 'string' ? value.rawJSON : doubleOf(value.rawJSON);
   const inner = target?.type === 'array' ? target.items : target?.type === 'map' ? target.values : undefined;
   if (isList(value)) return value.map((item) => settled(item, inner));
   if (isMap(value)) return new Map([...value].map(([key, item]) => [key, settled(item, inner)]));

@@ -14,7 +14,7 @@ export interface Definition<S extends ConfigSchema> extends Configurable<S> {
   readonly aliases?: readonly string[];
   readonly version: string;
   readonly description: string;
-  /** Whether it handles values that are an `ExactNumber`. Default: false, and it gets the nearest double. */
+  /** Whether it handles values that are an `ExactNumber`. Default: false, and a number that does not fit a double makes a bad record. */
   readonly exactNumbers?: boolean;
   /** Returns its own defaults for settings of the worker, such as `value.converter`. The configuration overrides them. */
   defaults?(config: ConfigOf<S>): RawConfig;
@@ -116,7 +116,7 @@ export interface SourceConnector<S extends ConfigSchema = ConfigSchema> extends 
 
 /** What the worker gives the task of a sink connector. */
 export interface SinkContext<C> extends TaskContext<C> {
-  /** Sends a record to the dead letter topic, if there is one. Throws `error` unless `errors.tolerance` is `all`. */
+  /** Sends a record to the dead letter topic, if there is one. Throws unless `errors.tolerance` is `all`. */
   reject(record: SinkRecord, error: Error): void;
   /**
    * Resolves when the cluster has the dead letters of all rejected records. A task that stores its own offsets waits for
@@ -146,6 +146,11 @@ export interface SinkTask {
    * records have their offsets. The task sets its stored offset back. A task that stores offsets fails without this method.
    */
   truncated?(from: Origin): Promise<void>;
+  /**
+   * Called after `assigned` for partitions whose offsets an operator has set or reset, or whose topic is new. The task removes
+   * its stored offsets of them. It is for a task whose `put` stores the offsets. Without it they apply in these cases too.
+   */
+  forget?(partitions: readonly PartitionName[]): Promise<void>;
   /** Called after the last `flush` of these partitions. The task discards what it still holds of them. */
   revoked?(partitions: readonly PartitionName[]): Promise<void>;
   close?(): Promise<void>;

@@ -1,16 +1,15 @@
-import type { Plugin, TransformContext } from './plugin.ts';
+import { DataError } from '../data/data-error.ts';
+import type { Plugin } from './plugin.ts';
 
-/** Returns what prepares the input of a plugin. One that has not declared `exactNumbers` gets doubles, with a warning. */
-export function roundingFor<T>(
-  plugin: Plugin,
-  round: (input: T) => T,
-  task: TransformContext | undefined,
-): (input: T) => T {
+/** Returns what prepares the input of a plugin. One that has not declared `exactNumbers` gets only numbers that fit a double. */
+export function roundingFor<T>(plugin: Plugin, round: (input: T) => T): (input: T) => T {
   if (plugin.exactNumbers) return (input) => input;
-  const warning = `A number was rounded to a double, because the plugin ${plugin.name} does not declare exactNumbers.`;
   return (input) => {
-    const rounded = round(input);
-    if (rounded !== input) task?.warn(warning, warning);
-    return rounded;
+    try {
+      return round(input);
+    } catch (error) {
+      if (!(error instanceof DataError)) throw error;
+      throw new DataError(`The plugin ${plugin.name} does not declare exactNumbers. ${error.message}`);
+    }
   };
 }

@@ -2,6 +2,7 @@ import { present } from '@moldau/base';
 import type { Message, ProducerRecord } from '@moldau/client';
 import type { ConnectRecord, SinkRecord } from '../data/record.ts';
 import { roundedData, roundedRecord } from '../data/rounding.ts';
+import { DEBEZIUM_PLACEHOLDER, mayHavePlaceholder, withoutPlaceholders } from '../data/unsent.ts';
 import type { Data } from '../data/value.ts';
 import type { RawConfig } from '../sdk/config.ts';
 import { configOf } from '../sdk/parse-config.ts';
@@ -36,6 +37,9 @@ export interface OutgoingRecord extends ProducerRecord {
   readonly headers?: readonly { readonly name: string; readonly value: Uint8Array | null }[] | undefined;
 }
 
+/** A sink would store the placeholder as if it were the value. */
+const withoutUnavailable = withoutPlaceholders(DEBEZIUM_PLACEHOLDER);
+
 /** The transforms and converters of a task. Both directions return null for a record that a transform has dropped. */
 export class Pipeline {
   /** The step that ran last. After an error it is the one that threw. */
@@ -61,14 +65,14 @@ export class Pipeline {
         plugin.type === 'converter'
           ? plugin.create(own, { part, signal, exactNumbers: plugin.exactNumbers })
           : plugin.create(own);
-      return { stage, plugin: plugin.name, converter, round: roundingFor(plugin, roundedData<Data>, notices) };
+      return { stage, plugin: plugin.name, converter, round: roundingFor(plugin, roundedData<Data>) };
     };
     this.#key = create('key', 'KEY_CONVERTER');
     this.#value = create('value', 'VALUE_CONVERTER');
     this.#header = create('header', 'HEADER_CONVERTER');
     this.#chain = createChain(config, plugins, notices).map((step) => ({ ...step, stage: 'TRANSFORMATION' }));
     const connector = present(findConnector(plugins, config), 'a validated connector');
-    this.#roundForSink = roundingFor(connector, roundedRecord<SinkRecord>, notices);
+    this.#roundForSink = roundingFor(connector, roundedRecord<SinkRecord>);
     this.#notices = notices;
     this.step = this.#value;
   }
@@ -121,8 +125,10 @@ export class Pipeline {
       headers: message.headers.map(({ name }, index) => ({ name, ...part(2 + index) })),
       origin: { topic, partition, offset },
     };
-    const record = this.#transform(original);
-    return record && this.#roundForSink(record === original ? original : { ...record, origin: original.origin });
+    const transformed = this.#transform(original);
+    if (transformed === null) return null;
+    const record = transformed === original ? original : { ...transformed, origin: original.origin };
+    return this.#roundForSink(message.value && mayHavePlaceholder(message.value) ? withoutUnavailable(record) : record);
   }
 
   #transform(original: ConnectRecord): ConnectRecord | null {

@@ -3,13 +3,12 @@
  * gathered there, or a slice of it. The loop and the callbacks of rebalances take turns in calling the connector.
  */
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import { present, Semaphore, SINK_OFFSET_PREFIX } from '@moldau/base';
+import { present, Semaphore } from '@moldau/base';
 import {
   type Consumer,
   LogTruncatedError,
   type Message,
   type MessageBatch,
-  type OffsetAndMetadata,
   type PartitionName,
   PositionLostError,
   type Producer,
@@ -29,6 +28,7 @@ import { BatchQueue } from './batch-queue.ts';
 import type { Failure } from './error-policy.ts';
 import { PutSlices } from './put-slices.ts';
 import { isDependencyError } from './retries.ts';
+import { commitMetadata, isByTask, startOf } from './stored-offsets.ts';
 
 const QUEUE_BYTES_MAX = 2 * 1024 * 1024;
 /** What a record counts in the queue besides its bytes. */
@@ -55,6 +55,10 @@ export class SinkRun {
   readonly #owned = new Set<string>();
   /** The partitions for which the task has returned an offset of its own. */
   readonly #selfStored = new Set<string>();
+  /** The offsets that a task with `forget` has stored. */
+  readonly #storedEnds = new Map<string, bigint>();
+  /** Its partitions for which no task has committed an offset. */
+  readonly #unclaimed = new Set<string>();
   readonly #progress = new Map<string, Progress>();
   /** The first offset that was read of each partition since its assignment. */
   readonly #firsts = new Map<string, bigint>();
@@ -213,19 +217,57 @@ export class SinkRun {
     for (const partition of partitions) this.#owned.add(partitionKey(partition));
     this.#noteIdleness();
     const cluster = task.assigned && (await this.#attempt.client.admin().describeCluster());
-    const starts = (await this.#waitFor('take its partitions', task.assigned?.(partitions, cluster?.restoreId))) ?? [];
-    const committed = starts.length === 0 ? [] : await this.#consumer.committed(partitions);
-    const named = new Map(committed.map((each) => [partitionKey(each), each.metadata.split(' ')]));
+    const stored = (await this.#waitFor('take its partitions', task.assigned?.(partitions, cluster?.restoreId))) ?? [];
+    const starts = task.assigned === undefined ? [] : await this.#reconcile(task, partitions, stored);
     const assigned = this.#assigned();
     const added = new Set(partitions.map(partitionKey).filter((key) => assigned.has(key)));
-    for (const start of starts.filter((each) => added.has(partitionKey(each)))) {
-      this.#selfStored.add(partitionKey(start));
-      // The group's offset is the same one, but beyond the markers that follow it, which the log may have dropped.
-      const isPastMarkers =
-        named.get(partitionKey(start))?.includes(nameOf(start)) &&
-        (this.#consumer.position(start.topic, start.partition) ?? 0n) > start.offset;
-      if (!isPastMarkers) this.#seek(start);
+    for (const start of starts) if (added.has(partitionKey(start))) this.#seek(start);
+  }
+
+  /** Returns the stored offsets at which the task continues, and has it forget those that no longer count. */
+  async #reconcile(
+    task: SinkTask,
+    partitions: readonly PartitionName[],
+    stored: readonly StoredOffset[],
+  ): Promise<readonly StoredOffset[]> {
+    const canForget = task.forget !== undefined;
+    const listed = await this.#consumer.committed(partitions);
+    const commits = new Map(listed.map((each) => [partitionKey(each), each]));
+    for (const key of partitions.map(partitionKey))
+      if (canForget && !isByTask(commits.get(key))) this.#unclaimed.add(key);
+    const found: Record<ReturnType<typeof startOf>, StoredOffset[]> = { stored: [], group: [], outdated: [] };
+    for (const each of stored)
+      found[startOf(each, commits.get(partitionKey(each)), { topicId: this.#topicIdOf(each.topic), canForget })].push(
+        each,
+      );
+    if (found.outdated.length > 0) await this.#waitFor('forget its offsets', task.forget?.(found.outdated));
+    for (const each of [...found.stored, ...found.group]) {
+      this.#selfStored.add(partitionKey(each));
+      if (canForget) this.#storedEnds.set(partitionKey(each), each.offset);
     }
+    return found.stored;
+  }
+
+  #noteStored(records: readonly SinkRecord[]): void {
+    for (const [at, { origin }] of records.entries()) {
+      const next = records[at + 1]?.origin;
+      if (next?.partition !== origin.partition || next.topic !== origin.topic)
+        this.#storedEnds.set(partitionKey(origin), origin.offset + 1n);
+    }
+  }
+
+  /** Commits where the task begins. After a crash the group would otherwise look as if it had been reset. */
+  async #claim(records: readonly SinkRecord[]): Promise<void> {
+    const firsts = records.map(({ origin }) => origin).filter((origin) => this.#unclaimed.delete(partitionKey(origin)));
+    if (firsts.length > 0) await this.#commitOffsets(firsts);
+  }
+
+  #commitOffsets(offsets: readonly Origin[]): Promise<void> {
+    const marked = offsets.map((each) => ({
+      ...each,
+      metadata: commitMetadata(this.#storedEnds.get(partitionKey(each)) ?? each.offset),
+    }));
+    return this.#attempt.link.notices.during('the cluster to commit offsets', this.#consumer.commit(marked));
   }
 
   #seek({ topic, partition, offset, epoch }: StoredOffset): void {
@@ -245,7 +287,7 @@ export class SinkRun {
 
   /**
    * The log lacks the offset that the task has stored itself. The group gets that offset, so that an operator can move it
-   * as for any other sink. An offset that was moved has no leader epoch, and the task then goes on there.
+   * as for any other sink. The task then goes on there.
    *
    * @throws the error, until then
    */
@@ -253,10 +295,11 @@ export class SinkRun {
     const at = placeOf(error);
     if (!this.#assigned().has(partitionKey(at))) return;
     const lost = present(this.#consumer.position(at.topic, at.partition), 'a lost position');
-    const [{ offset = lost, leaderEpoch = -1 } = {}] = await this.#consumer.committed([at]);
-    const isMoved = leaderEpoch < 0 && (lost < error.nearestOffset ? offset > lost : offset < lost);
+    const [commit] = await this.#consumer.committed([at]);
+    const offset = commit?.offset ?? lost;
+    const isMoved = !isByTask(commit) && (lost < error.nearestOffset ? offset > lost : offset < lost);
     if (!isMoved) {
-      await this.#consumer.commit([marked({ ...at, offset: lost })]);
+      await this.#commitOffsets([{ ...at, offset: lost }]);
       throw error;
     }
     if (offset < lost) await this.#rewind(task, { ...at, offset }, false);
@@ -289,10 +332,7 @@ export class SinkRun {
     await this.#waitFor('set its offset back', task.truncated?.(from));
     if (!this.#assigned().has(key)) return;
     this.#consumer.seek(topic, partition, offset);
-    await this.#attempt.link.notices.during(
-      'the cluster to commit offsets',
-      this.#consumer.commit([marked({ topic, partition, offset })]),
-    );
+    await this.#commitOffsets([{ topic, partition, offset }]);
     await this.#assign(task, [{ topic, partition }]);
   }
 
@@ -302,6 +342,8 @@ export class SinkRun {
       this.#progress.delete(key);
       this.#firsts.delete(key);
       this.#selfStored.delete(key);
+      this.#unclaimed.delete(key);
+      this.#storedEnds.delete(key);
     }
     this.#queue.drop((batch) => !this.#owned.has(partitionKey(batch)));
     this.#slices.drop((slice) => !this.#owned.has(partitionKey(slice)));
@@ -349,8 +391,10 @@ export class SinkRun {
     if (records.length > 0) {
       // A task that stores its own offsets passes the records that a converter or a transform has rejected.
       await this.#awaitDeadLetters();
+      if (this.#unclaimed.size > 0) await this.#claim(records);
       const startMs = performance.now();
       await this.#waitFor(`write ${records.length} records`, task.put(records));
+      if (task.forget !== undefined) this.#noteStored(records);
       this.#slices.measured({ records: records.length, elapsedMs: performance.now() - startMs });
       link.counters.records_written += records.length;
       // A sink that only buffers here has not reached its system yet, so its back-off must keep growing.
@@ -361,9 +405,7 @@ export class SinkRun {
     // The committed offset then names the bad record, and an operator can move it on by one.
     await this.#commit(task);
     if (isDependencyError(bad.cause)) throw bad.cause;
-    throw new Error(`the task cannot pass offset ${bad.origin.offset} of ${partitionKey(bad.origin)}`, {
-      cause: bad.cause,
-    });
+    throw cannotPass(bad.origin, bad.cause);
   }
 
   async #commit(task: SinkTask): Promise<void> {
@@ -386,7 +428,7 @@ export class SinkRun {
       return offset === progress.committed ? [] : [{ ...progress, offset }];
     });
     if (offsets.length === 0) return;
-    await notices.during('the cluster to commit offsets', this.#consumer.commit(offsets.map(marked)));
+    await this.#commitOffsets(offsets);
     this.#attempt.progressed();
     for (const each of offsets) this.#progress.set(partitionKey(each), { ...each, committed: each.offset });
     this.#attempt.link.counters.commits++;
@@ -401,7 +443,7 @@ export class SinkRun {
     const { origin, value: content } = record;
     const failure = { stage: 'TASK_PUT', plugin: this.#connector.name, error, content, origin } as const;
     this.#report(this.#originals.get(origin), failure);
-    if (!this.#attempt.errors.isTolerant) throw error;
+    if (!this.#attempt.errors.isTolerant) throw cannotPass(origin, error);
   }
 
   #report(message: Message | undefined, failure: Failure): void {
@@ -430,11 +472,6 @@ function placeOf({ topic = '', partition = 0 }: PositionLostError): PartitionNam
   return { topic, partition };
 }
 
-/** The consumer moves a commit over markers, so the metadata has the offset that the task knows. */
-function marked(commit: OffsetAndMetadata): OffsetAndMetadata {
-  return { ...commit, metadata: `${SINK_OFFSET_PREFIX} ${nameOf(commit)}` };
-}
-
-function nameOf({ offset }: { readonly offset: bigint }): string {
-  return `offset=${offset}`;
+function cannotPass(origin: Origin, cause: unknown): Error {
+  return new Error(`the task cannot pass offset ${origin.offset} of ${partitionKey(origin)}`, { cause });
 }

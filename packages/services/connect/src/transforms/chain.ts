@@ -77,7 +77,7 @@ export function createChain(raw: RawConfig, plugins: readonly Plugin[], task?: T
   const predicateOf = (prefix: string): Predicate => {
     const plugin = present(findPlugin(plugins, ['predicate'], nameAt(prefix)), 'a checked predicate');
     const test = plugin.create(configOf(plugin, raw, prefix));
-    const round = roundingFor(plugin, roundedRecord<ConnectRecord>, task);
+    const round = roundingFor(plugin, roundedRecord<ConnectRecord>);
     return (record) => test(round(record));
   };
   return transforms.map((alias) => {
@@ -86,7 +86,7 @@ export function createChain(raw: RawConfig, plugins: readonly Plugin[], task?: T
     const change = plugin.create(configOf(plugin, raw, prefix), {
       warn: (key, text) => task?.warn(prefix + key, text && `transforms.${alias}: ${text}`),
     });
-    const round = roundingFor(plugin, roundedRecord<ConnectRecord>, task);
+    const round = roundingFor(plugin, roundedRecord<ConnectRecord>);
     const transform: Transform = (record) => change(round(record));
     const { predicate, negate } = configOf({ config: conditionFields(predicates) }, raw, prefix);
     if (predicate === '') return { alias, plugin: plugin.name, apply: transform };

@@ -15,7 +15,7 @@ import {
   type SourceConnector,
   type SourceContext,
 } from '@moldau/connect';
-import { ON_GAP, reportGap } from '../services/gap.ts';
+import { ACCEPTED_GAPS, gapAt, stopAtGaps } from '../services/gap.ts';
 import { type FileOffset, findContinuation, HASHED_BYTES, hashBefore, openAt, readFrom } from './file-offset.ts';
 import { inodeOf } from './inode.ts';
 import { decodeLine, linesOf } from './lines.ts';
@@ -51,7 +51,7 @@ const CONFIG = {
     default: -1,
     min: -1,
   }),
-  'on.gap': ON_GAP,
+  'accepted.gaps': ACCEPTED_GAPS,
   'batch.size': field.int({ doc: 'Most records in a batch.', default: 2000, min: 1, importance: 'low' }),
   'poll.interval.ms': field.int({
     doc: 'Wait at the end of the file.',
@@ -98,7 +98,11 @@ export const fileSource: SourceConnector = defineSource({
       else if (continued === undefined && offset.position > 0) {
         await handle.close();
         const lost = `Lines that it had after byte ${offset.position} were not read.`;
-        reportGap(context, `The file ${JSON.stringify(config.file)} was truncated or replaced. ${lost}`);
+        const gap = gapAt(
+          [config.file, offset.position, offset.hash, offset.modified],
+          `The file ${JSON.stringify(config.file)} was truncated or replaced. ${lost}`,
+        );
+        stopAtGaps(context, [gap]);
         const { modified = Number.POSITIVE_INFINITY } = offset;
         offset = await startAfter(context, path, { mtimeMs: modified, birthtimeMs: modified });
       } else {
@@ -172,14 +176,15 @@ async function startAfter(
   path: string,
   read: Pick<Stats, 'mtimeMs' | 'birthtimeMs'>,
 ): Promise<FileOffset> {
-  for (const { name, inode, isCompressed } of await rotatedAfter(path, read)) {
-    if (!isCompressed) return { ...START, inode };
-    reportGap(
-      context,
-      `The rotated file ${JSON.stringify(name)} is compressed, and may have lines that were not read.`,
+  const rotated = await rotatedAfter(path, read);
+  const next = rotated.find(({ isCompressed }) => !isCompressed);
+  const gaps = rotated
+    .slice(0, next && rotated.indexOf(next))
+    .map(({ name, mtimeMs }) =>
+      gapAt([path, mtimeMs], `The rotated file ${JSON.stringify(name)} is compressed, and was not read.`),
     );
-  }
-  return START;
+  stopAtGaps(context, gaps);
+  return next === undefined ? START : { ...START, inode: next.inode };
 }
 
 /** Bytes of the file. `offset` is at `from` in them. */

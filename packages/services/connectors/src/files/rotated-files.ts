@@ -11,11 +11,12 @@ export interface RotatedFile {
   readonly name: string;
   readonly inode: Inode;
   readonly isCompressed: boolean;
+  readonly mtimeMs: number;
 }
 
 /** Returns the rotated files of a path that are newer than one that was read, the oldest first. */
 export async function rotatedAfter(path: string, read: Pick<Stats, 'mtimeMs' | 'birthtimeMs'>): Promise<RotatedFile[]> {
-  const found: (RotatedFile & { readonly mtimeMs: number })[] = [];
+  const found: RotatedFile[] = [];
   for (const name of (await unlessMissing(readdir(dirname(path)))) ?? []) {
     const suffix = name.startsWith(basename(path)) ? SUFFIX.exec(name.slice(basename(path).length)) : null;
     const stats = suffix && (await unlessMissing(lstat(join(dirname(path), name))));

@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { exponentialBackoffMs, type Logger, printable } from '@moldau/base';
+import { exponentialBackoffMs, type Logger } from '@moldau/base';
 import { DataError, RetriableError } from '@moldau/connect';
 import { type HttpResponse, HttpTimeoutError, httpRequest } from '@moldau/host/http';
 import { connectionError } from '../services/connection.ts';
@@ -7,8 +7,6 @@ import type { TlsOptions } from '../services/tls.ts';
 
 /** More of a response is not read. Its connection is closed instead. */
 const RESPONSE_BYTES_MAX = 64 * 1024;
-/** Characters of a response that the reason of a rejected record quotes. */
-const QUOTE_LENGTH_MAX = 200;
 const BACKOFF_MS_MIN = 100;
 const BACKOFF_MS_MAX = 10_000;
 /** Statuses below 500 after which the same request may succeed. */
@@ -28,8 +26,6 @@ export interface EndpointOptions {
   readonly url: URL;
   readonly method: string;
   readonly headers: Readonly<Record<string, string>>;
-  /** Texts that a quoted response must not show. */
-  readonly secrets: readonly string[];
   readonly tls: TlsOptions;
   readonly requestTimeoutMs: number;
   readonly retryTimeoutMs: number;
@@ -99,15 +95,15 @@ export class Endpoint {
     });
   }
 
-  #failureOf({ status, body }: HttpResponse): Error | undefined {
+  #failureOf({ status }: HttpResponse): Error | undefined {
     if (status >= 200 && status < 300) return undefined;
     const what = `${this.#options.url.host} answered ${status}`;
     if (status >= 500 || TRANSIENT_STATUSES.includes(status)) return new RetriableError(`${what}.`);
     if (status < 400)
       return new Error(`${what}. The connector follows no redirect: set http.url to the final address.`);
     if (ADVICE[status] !== undefined) return new Error(`${what}. ${ADVICE[status]}`);
-    const hidden = this.#options.secrets.reduce((rest, secret) => rest.replaceAll(secret, '[hidden]'), body.toString());
-    return new DataError(`${what}: ${printable(hidden.slice(0, QUOTE_LENGTH_MAX))}`);
+    // The body of the response may quote the record.
+    return new DataError(`${what}.`);
   }
 }
 

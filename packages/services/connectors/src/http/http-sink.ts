@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { getOrCreate } from '@moldau/base';
 import { type ConfigOf, defineSink, field, type SinkConnector, type SinkRecord } from '@moldau/connect';
 import { checkUrl } from '../services/connection.ts';
-import { bytesOf, keyConverterFor, orRejected, RECORD_FORM, recordJson } from '../services/payload.ts';
+import { bytesOf, keyConverterFor, orRejected, RECORD_FORM, recordJson, tombstoneError } from '../services/payload.ts';
 import { checkTls, TLS_FIELDS, tlsOptions } from '../services/tls.ts';
 import { Endpoint } from './endpoint.ts';
 
@@ -90,7 +90,7 @@ export const httpSink: SinkConnector = defineSink({
     const endpoint = new Endpoint({
       url: new URL(config['http.url']),
       method: config['http.method'],
-      ...headersAndSecrets(config),
+      headers: requestHeaders(config),
       tls: tlsOptions(config),
       requestTimeoutMs: config['request.timeout.ms'],
       retryTimeoutMs: config['retry.timeout.ms'],
@@ -129,10 +129,10 @@ export const httpSink: SinkConnector = defineSink({
   },
 });
 
-function encode(record: SinkRecord, config: Config): Buffer | undefined {
-  if (config.format === 'bytes') return record.value === null ? undefined : bytesOf(record.value);
-  const json = recordJson(record, config['record.form']);
-  return json === undefined ? undefined : Buffer.from(json);
+function encode(record: SinkRecord, config: Config): Buffer {
+  if (config.format !== 'bytes') return Buffer.from(recordJson(record, config['record.form']));
+  if (record.value === null) throw tombstoneError('format=json and record.form=envelope');
+  return bytesOf(record.value);
 }
 
 function* batchesOf(items: readonly Item[], config: Config): Generator<readonly Item[]> {
@@ -175,21 +175,12 @@ function headersOf(text: string): [name: string, value: string][] {
   });
 }
 
-function headersAndSecrets(config: Config): { headers: Record<string, string>; secrets: string[] } {
+function requestHeaders(config: Config): Record<string, string> {
   const { 'http.username': username, 'http.password': password, 'http.token': token } = config;
   const basic = username === '' ? '' : Buffer.from(`${username}:${password}`).toString('base64');
   const given = headersOf(config['http.headers']);
   const headers: Record<string, string> = { 'content-type': FORMATS[config.format].type, ...Object.fromEntries(given) };
   if (basic !== '') headers['authorization'] = `Basic ${basic}`;
   if (token !== '') headers['authorization'] = `Bearer ${token}`;
-  const { pathname, search } = new URL(config['http.url']);
-  const secrets = [
-    basic,
-    password,
-    token,
-    search,
-    pathname.slice(1),
-    ...given.flatMap(([, value]) => value.split(' ')),
-  ];
-  return { headers, secrets: secrets.filter((secret) => secret !== '') };
+  return headers;
 }

@@ -3,8 +3,10 @@ import { INT32_MAX, present, utf8Encode } from '@moldau/base';
 import {
   type Assignment,
   type Client,
+  CopyHistory,
   LogTruncatedError,
   type MessageBatch,
+  MissedDeletionsError,
   MoldauError,
   type PartitionName,
   partitionKey,
@@ -24,7 +26,7 @@ import {
   type SourceContext,
   type SourceOffset,
 } from '@moldau/connect';
-import { ON_GAP, reportGap } from '../services/gap.ts';
+import { ACCEPTED_GAPS, type Gap, gapAt, stopAtGaps } from '../services/gap.ts';
 import { CLUSTER_FIELDS, checkCluster, clusterClient, clusterError } from './source-cluster.ts';
 import { loginWarnings, OTHER_CLIENT_SETTINGS } from './source-login.ts';
 
@@ -53,7 +55,7 @@ const CONFIG = {
     doc: 'Time in ms between two searches for new topics and partitions.',
   }),
   'request.timeout.ms': field.int({ default: 30_000, min: 1, doc: 'Time in ms for one such search.' }),
-  'on.gap': ON_GAP,
+  'accepted.gaps': ACCEPTED_GAPS,
   ...CLUSTER_FIELDS,
 };
 
@@ -120,11 +122,23 @@ async function* copy(context: Context, client: Client, offsets: Map<string, Json
   context.setNote(absent.length > 0 ? note : all.length === 0 ? 'waiting for a topic that matches' : undefined);
   const own = all.filter((each) => isOwn(context, each));
   const topics = new Map(own.map((each) => [each.topic, each]));
-  const assignments = own.map((each) => {
-    const { topic, partition } = each;
-    const stored = offsets.get(partitionKey(each)) ?? context.offset({ topic, partition });
-    return { topic, partition, ...startOf(context, each, stored) };
-  });
+  const storedOf = ({ topic, partition }: PartitionName): JsonObject =>
+    offsets.get(partitionKey({ topic, partition })) ?? context.offset({ topic, partition }) ?? {};
+  const replaced = own.filter((each) => isReplaced(each, storedOf(each)));
+  stopAtGaps(
+    context,
+    [...new Map(replaced.map((each) => [each.topic, each.topicId]))].map(([topic, topicId]) =>
+      gapAt([topic, topicId], `The source topic ${topic} was deleted and created again.`),
+    ),
+  );
+  for (const each of replaced) offsets.set(partitionKey(each), {});
+  const assignments = own.map(({ topic, partition }) => ({
+    topic,
+    partition,
+    ...startOf(storedOf({ topic, partition })),
+  }));
+  const histories = new Map(own.map((each) => [partitionKey(each), historyOf(client, each, storedOf(each))]));
+  const history = (each: PartitionName): CopyHistory | undefined => histories.get(partitionKey(each));
   const round = new AbortController();
   const signal = AbortSignal.any([context.signal, round.signal]);
   // Its failure is thrown below. Until then it only ends the round.
@@ -132,13 +146,17 @@ async function* copy(context: Context, client: Client, offsets: Map<string, Json
     () => round.abort('changed'),
     (error) => round.abort(error),
   );
-  const consumer = own.length === 0 ? undefined : client.consumer({ assignments, signal });
+  const consumer = own.length === 0 ? undefined : client.consumer({ assignments, history, signal });
   try {
     if (consumer === undefined) await watching;
-    for await (const batch of consumer?.batches() ?? []) {
-      const { topic, partition, messages, leaderEpoch = -1 } = batch;
+    // The offset also passes the markers of transactions. Their deletion would otherwise look like a gap.
+    for await (const batch of consumer?.progress() ?? []) {
+      const { topic, partition, nextOffset, leaderEpoch = -1 } = batch;
+      if (storedOf(batch)['offset'] === Number(nextOffset)) continue;
       const { topicId, partitionCount } = present(topics.get(topic), 'the topic of a batch');
-      const offset = { offset: Number(messages.at(-1)?.offset) + 1, topicId, leaderEpoch };
+      const { cleanOffset = 0, currentAtMs } = history(batch)?.markAt(nextOffset) ?? {};
+      const mark = { cleanOffset, ...(currentAtMs !== undefined && { currentAtMs }) };
+      const offset = { offset: Number(nextOffset), topicId, leaderEpoch, ...mark };
       offsets.set(partitionKey(batch), offset);
       yield {
         records: recordsOf(context, batch),
@@ -149,18 +167,35 @@ async function* copy(context: Context, client: Client, offsets: Map<string, Json
   } catch (error) {
     if (!(error instanceof MoldauError)) throw error;
     const { topic = '', partition = 0 } = error;
-    if (error instanceof LogTruncatedError) {
+    const isGap = error instanceof LogTruncatedError || error.code === 'OFFSET_OUT_OF_RANGE';
+    // The next round reports a topic that was created again, with the id that this gap has after a restart too.
+    if (isGap && JSON.stringify(await sourcePartitions(context, client)) !== JSON.stringify(all)) return;
+    if (error instanceof MissedDeletionsError) {
+      const { offset = 0, topicId = '', leaderEpoch = -1 } = storedOf({ topic, partition });
+      const what = `Compaction may have dropped tombstones of partition ${partition} of the source topic ${topic} before they were copied, so the copy may keep deleted keys.`;
+      stopAtGaps(context, [gapAt([topic, partition, topicId, offset, 'tombstones'], what)]);
+      offsets.set(partitionKey({ topic, partition }), { offset, topicId, leaderEpoch });
+    } else if (error instanceof LogTruncatedError) {
       const offset = Number(error.divergentOffset);
       const { topicId } = present(topics.get(topic), 'the topic of a truncation');
       const doubt = error.isUpperBound ? ' Records before that offset may differ too, and are not copied again.' : '';
-      reportGap(
-        context,
-        `Partition ${partition} of the source topic ${topic} has lost copied records from offset ${offset} on, as in a restore or an unclean election.${doubt}`,
-      );
+      const what = `Partition ${partition} of the source topic ${topic} has lost copied records from offset ${offset} on, as in a restore or an unclean election.${doubt}`;
+      stopAtGaps(context, [
+        gapAt([topic, partition, topicId, offset, storedOf({ topic, partition })['leaderEpoch']], what),
+      ]);
       offsets.set(partitionKey({ topic, partition }), { offset, topicId });
     } else if (error.code === 'OFFSET_OUT_OF_RANGE') {
-      reportGap(context, `Partition ${partition} of the source topic ${topic} no longer has the next offset to copy.`);
-      offsets.set(partitionKey({ topic, partition }), {});
+      const lost = await outOfRange(
+        context,
+        client,
+        own.map((each) => ({ ...each, next: storedOf(each)['offset'] })),
+        { topic, partition },
+      );
+      stopAtGaps(
+        context,
+        lost.map(({ gap }) => gap),
+      );
+      for (const each of lost) offsets.set(partitionKey(each), {});
     } else if (!signal.aborted) throw error;
   } finally {
     round.abort('ended');
@@ -200,18 +235,45 @@ function isOwn({ taskId, taskCount }: Context, { topic, partition }: PartitionNa
   return (partitionOfKey(utf8Encode(topic), taskCount) + partition) % taskCount === taskId;
 }
 
-function startOf(
-  context: Context,
-  { topic, topicId }: SourcePartition,
-  stored: JsonObject = {},
-): Pick<Assignment, 'from' | 'leaderEpoch'> {
-  const { offset, topicId: before, leaderEpoch } = stored;
-  if (typeof offset !== 'number') return { from: 'earliest' };
+/** Returns the partition that has failed and all others that begin after their next offset, so that one error names them all. */
+async function outOfRange(
+  { config, signal }: Context,
+  client: Client,
+  partitions: readonly (SourcePartition & { readonly next: unknown })[],
+  failed: PartitionName,
+): Promise<(PartitionName & { readonly gap: Gap })[]> {
+  const specs = partitions.map(({ topic, partition }) => ({ topic, partition, at: 'earliest' as const }));
+  const listed = await client.admin().listOffsets(specs, { signal, timeoutMs: config['request.timeout.ms'] });
+  const starts = new Map(listed.map((each) => [partitionKey(each), Number(each.offset)]));
+  return partitions.flatMap(({ topic, partition, topicId, next }) => {
+    const key = partitionKey({ topic, partition });
+    const count = Number(starts.get(key)) - Number(next);
+    if (!(count > 0) && key !== partitionKey(failed)) return [];
+    const loss = count > 0 ? `: up to ${count} records were deleted unread` : '';
+    const what = `Partition ${partition} of the source topic ${topic} no longer has the next offset to copy${loss}.`;
+    return [{ topic, partition, gap: gapAt([topic, partition, topicId, next], what) }];
+  });
+}
+
+function isReplaced({ topic, topicId }: SourcePartition, { topicId: before }: JsonObject): boolean {
   // The client gives the name as the id where a cluster has none, and an upgrade of that cluster can bring ids.
-  if (typeof before !== 'string' || before === topicId || before === topic || NO_TOPIC_ID.test(before))
-    return { from: BigInt(offset), leaderEpoch: Number(leaderEpoch ?? -1) };
-  reportGap(context, `The source topic ${topic} was deleted and created again.`);
-  return { from: 'earliest' };
+  return typeof before === 'string' && before !== topicId && before !== topic && !NO_TOPIC_ID.test(before);
+}
+
+function startOf({ offset, leaderEpoch }: JsonObject): Pick<Assignment, 'from' | 'leaderEpoch'> {
+  return typeof offset === 'number'
+    ? { from: BigInt(offset), leaderEpoch: Number(leaderEpoch ?? -1) }
+    : { from: 'earliest' };
+}
+
+/** An offset without `cleanOffset` is an operator's, or older than the check. The check then begins there. */
+function historyOf(client: Client, { topic, partition }: PartitionName, stored: JsonObject): CopyHistory {
+  const { offset, cleanOffset, currentAtMs } = stored;
+  const resume =
+    typeof offset === 'number' && typeof cleanOffset === 'number'
+      ? { offset: BigInt(offset), cleanOffset, currentAtMs: typeof currentAtMs === 'number' ? currentAtMs : undefined }
+      : undefined;
+  return new CopyHistory(client, { topic, partition, resume });
 }
 
 function recordsOf(context: Context, batch: MessageBatch<Uint8Array, Uint8Array>): SourceBatch['records'] {

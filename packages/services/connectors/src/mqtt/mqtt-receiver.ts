@@ -8,8 +8,8 @@
  * to a new connection. Its packet ids are consecutive, so a jump shows both these messages and the dropped ones.
  */
 
+import type { TaskContext } from '@moldau/connect';
 import type { IPublishPacket, MqttClient } from 'mqtt';
-import { type GapContext, reportGap } from '../services/gap.ts';
 import type { Inbox } from '../services/inbox.ts';
 
 /** Messages that may wait for their commit. With those in the broker's queue they must have different packet ids. */
@@ -30,14 +30,16 @@ export interface ReceiverOptions {
   readonly canFetchAgain: boolean;
   /** The last packet id, and how many consecutive ones led to it. The connections of a run share it. */
   readonly ids: { last: number; run: number };
+  /** Called when the broker has dropped messages. The receiver then takes no more. */
+  onGap(what: string): void;
 }
 
 /** Fills the inbox from one connection, and stops reading while too much waits. Returns what to call after a commit. */
 export function receive(
-  context: GapContext,
+  context: Pick<TaskContext<unknown>, 'setGauge'>,
   client: MqttClient,
   inbox: Inbox<IPublishPacket>,
-  { acknowledgesEarly, canFetchAgain, ids }: ReceiverOptions,
+  { acknowledgesEarly, canFetchAgain, ids, onGap }: ReceiverOptions,
 ): (packets: readonly IPublishPacket[]) => void {
   let count = 0;
   let bytes = 0;
@@ -64,24 +66,17 @@ export function receive(
     readOn = undefined;
     read?.();
   };
-  const reportDropped = (skipped: number): void => {
-    const advice = 'Raise the limit of its queue, which is max_queued_messages in Mosquitto.';
-    try {
-      reportGap(context, `The broker skipped ${skipped} packet ids, and may have dropped messages. ${advice}`);
-    } catch (error) {
-      if (!(error instanceof Error)) throw error;
-      isEnding = true;
-      inbox.fail(error);
-    }
-  };
   client.handleMessage = (packet, done) => {
     if (isEnding) return;
     if (packet.messageId !== undefined) {
       const skipped = (packet.messageId - ids.last - 1 + PACKET_IDS) % PACKET_IDS;
       if (skipped > 0 && ids.run >= CONSECUTIVE_IDS && !(packet.dup && skipped >= PACKET_IDS - MESSAGES_MAX)) {
-        isEnding = canFetchAgain && hasReceived;
-        if (!isEnding) reportDropped(skipped);
-        if (isEnding) return proceed();
+        isEnding = true;
+        if (!(canFetchAgain && hasReceived)) {
+          const advice = 'Raise the limit of its queue, which is max_queued_messages in Mosquitto.';
+          onGap(`The broker skipped ${skipped} packet ids, as it does when it drops messages. ${advice}`);
+        }
+        return proceed();
       }
       ids.run = skipped === 0 ? ids.run + 1 : 1;
       ids.last = packet.messageId;

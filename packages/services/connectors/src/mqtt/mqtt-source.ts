@@ -7,6 +7,7 @@
  * connects again after a burst. That packet ids show dropped messages is a habit of brokers, and no rule of MQTT.
  */
 
+import { randomUUID } from 'node:crypto';
 import {
   type ConfigOf,
   type ConnectRecord,
@@ -14,6 +15,7 @@ import {
   DataError,
   defineSource,
   field,
+  type JsonObject,
   parseExactJson,
   type SourceBatch,
   type SourceConnector,
@@ -21,7 +23,7 @@ import {
 } from '@moldau/connect';
 import type { IPublishPacket, MqttClient } from 'mqtt';
 import { connectionError } from '../services/connection.ts';
-import { ON_GAP, reportGap } from '../services/gap.ts';
+import { ACCEPTED_GAPS, type Gap, gapAt, stopAtGaps } from '../services/gap.ts';
 import { Inbox } from '../services/inbox.ts';
 import { bytesOf, textOf } from '../services/payload.ts';
 import { checkMqtt, connectMqtt, MQTT_FIELDS } from './mqtt-connection.ts';
@@ -44,7 +46,7 @@ const CONFIG = {
     lenient: true,
     doc: 'When a message is acknowledged. With `receipt` a task that ends loses the messages that it has not committed.',
   }),
-  'on.gap': ON_GAP,
+  'accepted.gaps': ACCEPTED_GAPS,
   'mqtt.session.expiry.s': field.int({
     default: 86_400,
     min: 0,
@@ -92,6 +94,12 @@ export const mqttSource: SourceConnector = defineSource({
     }),
   }),
   async *poll(context) {
+    const partition = partitionOf(context);
+    const { exists, gap: id, what } = context.offset(partition) ?? {};
+    if (typeof id === 'string') {
+      stopAtGaps(context, [{ id, what: String(what) }]);
+      yield { records: [], offsets: [{ partition, offset: { exists: exists === true } }] };
+    }
     const run: Run = { ids: { last: 0, run: 0 }, clients: [] };
     try {
       while (!context.signal.aborted) yield* readConnection(context, run);
@@ -101,12 +109,22 @@ export const mqttSource: SourceConnector = defineSource({
   },
 });
 
+/** The offset tells the next task to expect a session. It also keeps a gap, which the broker shows only once. */
+function partitionOf({ config, connector }: SourceContext<Config>): JsonObject & { readonly session: string } {
+  return { session: config['mqtt.client.id'] || `moldau-${connector}` };
+}
+
 async function* readConnection(context: SourceContext<Config>, { ids, clients }: Run): AsyncGenerator<SourceBatch> {
   const { config, signal } = context;
   const routes = config['mqtt.topics'].map(routeOf);
   const inbox = new Inbox<IPublishPacket>(signal);
   const expiry = config['mqtt.session.expiry.s'];
-  const clientId = config['mqtt.client.id'] || `moldau-${context.connector}`;
+  const partition = partitionOf(context);
+  const clientId = partition.session;
+  let gap: Gap | undefined;
+  const noteGap = (what: string): void => {
+    gap ??= gapAt([randomUUID()], what);
+  };
   const properties = { sessionExpiryInterval: expiry, receiveMaximum: MESSAGES_MAX };
   const client = await connectMqtt(config, { clientId, clean: expiry === 0, properties }, (error) => inbox.fail(error));
   clients.push(client);
@@ -114,19 +132,23 @@ async function* readConnection(context: SourceContext<Config>, { ids, clients }:
     acknowledgesEarly: config['mqtt.acknowledge'] === 'receipt',
     canFetchAgain: expiry > 0 && config['mqtt.version'] === '5',
     ids,
+    onGap(what) {
+      noteGap(what);
+      inbox.fail(new Error(what));
+    },
   });
-  // The offset only tells the next task to expect a session.
-  const partition = { session: clientId };
   const offsets = expiry === 0 ? [] : [{ partition, offset: { exists: true } }];
-  const expectsSession = expiry > 0 && context.offset(partition) !== undefined;
+  const expectsSession = expiry > 0 && context.offset(partition)?.['exists'] === true;
   const onConnect = async (isSessionResumed: boolean): Promise<void> => {
     context.setNote(undefined);
     for (const old of clients.splice(0, clients.length - 1)) old.end(true);
+    if (expectsSession && !isSessionResumed)
+      noteGap(`The broker no longer has the session ${clientId}, nor messages that came while no task ran.`);
     // The response comes behind the messages that the session has collected, so the loop does not wait for it.
     await subscribe(context, client, routes);
     context.logger.info('mqtt_source.subscribed', { isSessionResumed });
-    if (expectsSession && !isSessionResumed)
-      reportGap(context, `The broker no longer has the session ${clientId}, nor messages that came while no task ran.`);
+    // The new session has its subscriptions, and collects messages until the gap is accepted.
+    if (gap !== undefined) throw new Error(gap.what);
   };
   try {
     context.setNote('waiting for the MQTT broker to accept the connection');
@@ -137,6 +159,10 @@ async function* readConnection(context: SourceContext<Config>, { ids, clients }:
       yield { records, offsets: offsets.splice(0), onCommitted: () => committed(packets) };
     }
   } catch (error) {
+    if (gap !== undefined) {
+      yield { records: [], offsets: [{ partition, offset: { exists: expiry > 0, gap: gap.id, what: gap.what } }] };
+      stopAtGaps(context, [gap]);
+    }
     if (error !== CONNECT_AGAIN) throw error;
     context.logger.info('mqtt_source.connecting_again_after_burst');
   }
@@ -147,17 +173,20 @@ async function subscribe(context: SourceContext<Config>, client: MqttClient, rou
   const widest = widestFilters([...filters]);
   for (const filter of widest) filters.delete(filter);
   const qos = context.config['mqtt.qos'] === 0 ? 0 : 1;
+  let lower: { readonly topic: string } | undefined;
   try {
     // `rh: 1` asks for the retained messages only when the session does not have the subscription yet.
-    const lower = (await client.subscribeAsync(widest, { qos, rh: 1 })).find((granted) => granted.qos < qos);
-    const advice = 'Allow QoS 1 there, or set mqtt.qos=0.';
-    context.warn('qos', lower && `The broker grants only QoS 0 for ${lower.topic}, so messages can be lost. ${advice}`);
+    lower = (await client.subscribeAsync(widest, { qos, rh: 1 })).find((granted) => granted.qos < qos);
     if (filters.size > 0) await client.unsubscribeAsync([...filters]);
   } catch (error) {
     if (error instanceof Error && 'packet' in error && error.packet !== undefined)
       throw new Error(`The broker rejected mqtt.topics (${error.message}). Check the user's permissions.`);
     throw connectionError(new URL(context.config['mqtt.url']).host, error);
   }
+  if (lower !== undefined)
+    throw new Error(
+      `The broker grants only QoS 0 for ${lower.topic}, which loses messages. Allow QoS 1 there, or set mqtt.qos=0.`,
+    );
 }
 
 function recordMaker(
@@ -168,7 +197,7 @@ function recordMaker(
     const route = routes.find(({ filter }) => matches({ filter, topic: key }));
     if (route === undefined) {
       const why = 'The session keeps the filters of earlier configurations; a new mqtt.client.id starts another one.';
-      context.warn('unmatched', `Messages on ${JSON.stringify(key)} match no filter, and are dropped. ${why}`);
+      context.warn('unmatched', `The broker sends messages that mqtt.topics does not ask for. ${why}`);
       return [];
     }
     const headers = Object.entries(properties?.userProperties ?? {}).flatMap(([name, values]) =>

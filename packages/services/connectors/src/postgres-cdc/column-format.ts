@@ -30,7 +30,7 @@ export interface FormatModes {
 
 export interface Format {
   readonly schema: Schema;
-  /** Takes PostgreSQL's text. Returns null if the schema has no such value. Throws `DataError`. */
+  /** Takes PostgreSQL's text. Throws `DataError`. */
   readonly read: (text: string) => Value;
   readonly forNull?: Value;
 }
@@ -49,7 +49,10 @@ export function formatOf({ type, typeName, modifier }: TableColumn, modes: Forma
   };
   if (kind === 'decimal') {
     if (modes.decimal === 'double') return { schema: { type: 'float64' }, read: Number };
-    return { ...usual, read: (text) => (text === 'NaN' && usual.schema.type === 'bytes' ? null : text) };
+    return {
+      ...usual,
+      read: (text) => (text === 'NaN' && usual.schema.type === 'bytes' ? onlyAsText('decimal') : text),
+    };
   }
   if (kind === 'bytes' && modes.binary !== 'bytes') return binaryFormat(modes.binary);
   if ((kind === 'date' || kind === 'time' || kind === 'timestamp') && modes.time !== 'default') {
@@ -60,6 +63,10 @@ export function formatOf({ type, typeName, modifier }: TableColumn, modes: Forma
     return { schema: schemaOfColumn({ kind: 'json' }, 'string'), read: jsonOfHstore };
   }
   return usual;
+}
+
+function onlyAsText(type: 'decimal' | 'interval'): never {
+  throw new DataError(`The value is no finite number, and fits only text. Set ${type}.handling.mode=string.`);
 }
 
 function binaryFormat(mode: FormatModes['binary']): Format {
@@ -112,7 +119,7 @@ function intervalFormat(mode: 'numeric' | 'string'): Format {
         ?.slice(1)
         .map((part = '0') => part);
       // PostgreSQL 17 has infinite intervals.
-      if (parts === undefined) return mode === 'string' ? text : null;
+      if (parts === undefined) return mode === 'string' ? text : onlyAsText('interval');
       const [years, months, days, hours, minutes, seconds] = parts;
       if (mode === 'string') return `P${years}Y${months}M${days}DT${hours}H${minutes}M${seconds}S`;
       const whole = INTERVAL_SECONDS.reduce((sum, unit, at) => sum + unit * BigInt(parts[at] ?? 0), 0n);

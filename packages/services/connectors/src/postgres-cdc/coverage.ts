@@ -187,8 +187,8 @@ function newsOf(old: CoveredTable, now: CoveredTable): Findings {
     // The catalog does not say which command it was. To read the rows after each VACUUM FULL would flood the topic.
     ...(oids.some((oid) => oid in now.stamps && now.files[oid] !== old.files[oid]) && {
       rewritten: [
-        `The table ${name} was rewritten. VACUUM FULL, CLUSTER and TRUNCATE do no harm. If it was unlogged for a time, ` +
-          'or ALTER TABLE has changed values, start once with snapshot.mode=always.',
+        `The table ${name} was rewritten. VACUUM FULL and CLUSTER do no harm. TRUNCATE has an event, unless it names only a partition. ` +
+          'If the table was unlogged for a time, or ALTER TABLE has changed values, start once with snapshot.mode=always.',
       ],
     }),
     ...(oids.some((oid) => !(oid in now.stamps)) && {

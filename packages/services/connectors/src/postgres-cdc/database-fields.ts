@@ -2,7 +2,7 @@ import { INT32_MAX } from '@moldau/base';
 import { type ConfigOf, type Fields, field } from '@moldau/connect';
 import { patternCheck } from '../services/setting-checks.ts';
 import { TLS_FIELDS } from '../services/tls.ts';
-import { SERVER_FIELDS, type Server, type SslMode, tlsOf } from '../sql/server.ts';
+import { SERVER_FIELDS, type Server, type SslSetting, tlsOf } from '../sql/server.ts';
 
 const group = 'Connection';
 
@@ -14,7 +14,7 @@ export const DATABASE_FIELDS: typeof TLS_FIELDS &
     'database.user': string;
     'database.password': string;
     'database.dbname': string;
-    'database.sslmode': SslMode;
+    'database.sslmode': SslSetting;
     'database.channelBinding': NonNullable<Server['channelBinding']>;
     'database.query.timeout.ms': number;
   }> = {
@@ -53,7 +53,7 @@ export function serverOf(config: ConfigOf<typeof DATABASE_FIELDS>): Server {
     database: config['database.dbname'],
     user: config['database.user'],
     password: config['database.password'],
-    ...tlsOf(config, config['database.sslmode']),
+    ...tlsOf(config, { host: config['database.hostname'], setting: config['database.sslmode'] }),
     channelBinding: config['database.channelBinding'],
     queryTimeoutMs: config['database.query.timeout.ms'] || INT32_MAX,
   };

@@ -7,7 +7,9 @@ import {
   type Schema,
   type Struct,
   stringifyJson,
+  type Value,
   wholeNumber,
+  withUnsent,
 } from '@moldau/connect';
 import type { Change } from './change-reader.ts';
 import { type EventField, fieldsOf } from './event-fields.ts';
@@ -33,14 +35,7 @@ export function recordMaker(context: Context, rules: CaptureRules): (change: Cha
   const byTable = new WeakMap<Table, Envelopes>();
   return (change) => {
     const { op, table, before, after } = change;
-    if (rules.skipped.includes(op)) {
-      if (op === 't')
-        context.warn(
-          'truncated',
-          `The table ${dottedName(table)} was truncated. skipped.operations leaves that event out.`,
-        );
-      return [];
-    }
+    if (rules.skipped.includes(op)) return [];
     const envelopes = byTable.get(table) ?? new Envelopes(table, rules, context);
     byTable.set(table, envelopes);
     try {
@@ -48,7 +43,10 @@ export function recordMaker(context: Context, rules: CaptureRules): (change: Cha
     } catch (error) {
       if (!(error instanceof DataError)) throw error;
       const cells = table.columns
-        .map(({ name }, at) => [name, (after ?? before)?.[at] ?? null] as const)
+        .flatMap(({ name }, at) => {
+          const cell = (after ?? before)?.[at];
+          return cell === undefined ? [] : [[name, cell] as const];
+        })
         .filter(
           ([name]) => rules.isColumnWanted(dottedName(table, name)) && !rules.isColumnHidden(dottedName(table, name)),
         );
@@ -131,7 +129,12 @@ class Envelopes {
     };
     const name = op === 'd' ? '__debezium.newkey' : '__debezium.oldkey';
     const headers = counterpart && [{ name, value: structOf(this.#keyFields, counterpart), schema: keySchema }];
-    const event = { topic, key, keySchema, value, valueSchema: this.#valueSchema, headers };
+    const isUnsent = ({ at }: EventField): boolean => [before, after].some((row) => row && row[at] === undefined);
+    const unsent = before?.includes(undefined) || after?.includes(undefined) ? this.#valueFields.filter(isUnsent) : [];
+    const event = withUnsent(
+      { topic, key, keySchema, value, valueSchema: this.#valueSchema, headers },
+      unsent.map(({ name }) => name),
+    );
     return op === 'd' && key !== null && rules.hasTombstones
       ? [event, { topic, key, keySchema, value: null }]
       : [event];
@@ -154,5 +157,11 @@ function structSchema(name: string, fields: readonly Field[]): Schema {
 }
 
 function structOf(fields: readonly EventField[], row: Tuple | undefined): Struct | null {
-  return row === undefined ? null : Object.fromEntries(fields.map(({ name, at, read }) => [name, read(row[at])]));
+  if (row === undefined) return null;
+  const entries: [string, Value][] = [];
+  for (const { name, at, read } of fields) {
+    const cell = row[at];
+    if (cell !== undefined) entries.push([name, read(cell)]);
+  }
+  return Object.fromEntries(entries);
 }

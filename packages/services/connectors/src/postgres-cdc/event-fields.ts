@@ -4,7 +4,6 @@ import { present } from '@moldau/base';
 import { DataError, type Field, type Value } from '@moldau/connect';
 import { type Format, formatOf } from './column-format.ts';
 import { withMask } from './masks.ts';
-import type { Tuple } from './pgoutput.ts';
 import { type CaptureRules, type Context, dottedName } from './rules.ts';
 import type { Table } from './table.ts';
 
@@ -12,7 +11,7 @@ export interface EventField extends Field {
   /** The index of its column. */
   readonly at: number;
   /** Throws `DataError`. */
-  readonly read: (cell: Tuple[number]) => Value;
+  readonly read: (cell: string | null) => Value;
 }
 
 /** Returns the fields, with their modes and masks. */
@@ -45,14 +44,7 @@ export function fieldsOf(table: Table, rules: CaptureRules, { warn }: Context): 
       );
     }
     const format = masked ?? plain;
-    const read = (cell: Tuple[number]): Value => {
-      const value = readCell(cell, format, { name, placeholder: rules.placeholder });
-      if (value !== null || cell === null) return value;
-      const problem = `The column ${path} has the value ${cell}, which only the handling mode string can show.`;
-      if (isKey) throw new DataError(problem);
-      warn('null', `${problem} The event has null.`);
-      return null;
-    };
+    const read = (cell: string | null): Value => readCell(cell, format, name);
     // The stream does not say which columns may be null.
     return { name, at, schema: { ...format.schema, optional: !table.key.includes(at) }, read };
   };
@@ -62,17 +54,8 @@ export function fieldsOf(table: Table, rules: CaptureRules, { warn }: Context): 
   };
 }
 
-function readCell(
-  cell: Tuple[number],
-  { schema, read, forNull = null }: Format,
-  { name, placeholder }: { name: string; placeholder: string },
-): Value {
+function readCell(cell: string | null, { read, forNull = null }: Format, name: string): Value {
   if (cell === null) return forNull;
-  if (cell === undefined) {
-    if (schema.type === 'string') return placeholder;
-    if (schema.type === 'bytes' && schema.name === undefined) return Buffer.from(placeholder);
-    throw new DataError(`PostgreSQL did not send the unchanged column ${name}. Set REPLICA IDENTITY FULL.`);
-  }
   try {
     return read(cell);
   } catch (error) {

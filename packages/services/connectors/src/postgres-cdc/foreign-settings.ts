@@ -38,6 +38,10 @@ export const FOREIGN: ForeignSettings = {
   ],
   warned: [
     {
+      names: names('unavailable.value.placeholder toasted.value.placeholder'),
+      why: 'An event leaves out a value that PostgreSQL did not send.',
+    },
+    {
       names: names('snapshot.delay.ms streaming.delay.ms'),
       why: 'The snapshot and the stream begin at once.',
       harmless: ['0'],
@@ -111,7 +115,7 @@ export const FOREIGN: ForeignSettings = {
       harmless: ['trust_offset'],
     },
     { names: ['replica.identity.autoset.values'], instead: 'Run ALTER TABLE ... REPLICA IDENTITY yourself.' },
-    { names: ['truncate.handling.mode'], instead: 'Set skipped.operations=none.', harmless: ['skip'] },
+    { names: ['truncate.handling.mode'], instead: 'Set skipped.operations=t.', harmless: ['include'] },
     { names: ['snapshot.query.mode'], instead: 'Give the publication a row filter.', harmless: ['select_all'] },
     { names: ['guardrail.collections.max'], instead: 'Name the tables in table.include.list.', harmless: ['0'] },
     { names: ['message.prefix.include.list'], instead: 'Write the messages to a captured table.' },

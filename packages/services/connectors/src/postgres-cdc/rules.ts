@@ -33,8 +33,6 @@ export interface CaptureRules extends Selection {
   readonly version: string;
   readonly modes: FormatModes;
   readonly hasTombstones: boolean;
-  /** Stands for a large value that the server did not send. */
-  readonly placeholder: string;
   topicOf(table: Named): string;
 }
 

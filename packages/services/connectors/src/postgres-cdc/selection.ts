@@ -10,6 +10,7 @@ import {
   field,
   problemOf,
 } from '@moldau/connect';
+import { OFFSETS_TABLE } from '../sql/sink/offsets.ts';
 import { parseMask } from './masks.ts';
 import { dottedName, type Named, type Pattern, type Selection } from './rules.ts';
 
@@ -85,7 +86,9 @@ export function selectionOf(config: ConfigOf<SelectionFields>, hasSnapshot: bool
   const has = (list: readonly Pattern[], name: string): boolean => list.some(({ matches }) => matches(name));
   const allows = (list: readonly Pattern[], name: string): boolean => list.length === 0 || has(list, name);
   const isExcluded = (table: Named): boolean =>
-    has(schemas.excluded, table.schema) || has(tables.excluded, dottedName(table));
+    has(schemas.excluded, table.schema) ||
+    has(tables.excluded, dottedName(table)) ||
+    (table.name === OFFSETS_TABLE && tables.included.length === 0);
   const isCaptured = (table: Named): boolean =>
     allows(schemas.included, table.schema) && allows(tables.included, dottedName(table)) && !isExcluded(table);
   return {

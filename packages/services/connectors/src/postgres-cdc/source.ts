@@ -8,7 +8,6 @@ import { FOREIGN } from './foreign-settings.ts';
 import { checkOffset } from './position.ts';
 import type { CaptureRules } from './rules.ts';
 import { checkMasks, SELECTION_FIELDS, selectionOf } from './selection.ts';
-import { PLACEHOLDER } from './unwrap.ts';
 
 const VERSION = '1';
 const lenient = true;
@@ -60,7 +59,7 @@ const CONFIG = {
   }),
   'skipped.operations': field.list({
     doc: 'Events to leave out: `c`, `u`, `d`, `t` (truncate), or `none`.',
-    default: ['t'],
+    default: ['none'],
     check: (ops) => (ops.every((op) => /^([cudt]|none)$/.test(op)) ? undefined : 'Write c, u, d, t or none.'),
   }),
   'tombstones.on.delete': field.boolean({ doc: 'Whether a tombstone follows each delete event.', default: true }),
@@ -96,7 +95,6 @@ const CONFIG = {
     default: 'default',
     lenient,
   }),
-  'unavailable.value.placeholder': { ...PLACEHOLDER, aliases: ['toasted.value.placeholder'], lenient },
   'heartbeat.interval.ms': field.int({
     doc: 'Time after which the offset and the slot advance without captured changes, in ms. 0 is the default time without a query or a topic.',
     default: HEARTBEAT_MS,
@@ -150,9 +148,6 @@ function warningsOf(config: Config): ConfigProblems {
       'publication.autocreate.mode':
         'PostgreSQL will reject UPDATE and DELETE on each new table without a key. `filtered` avoids that.',
     }),
-    ...(config['unavailable.value.placeholder'].startsWith('hex:') && {
-      'unavailable.value.placeholder': 'The text is used as it is. `hex:` has no special meaning.',
-    }),
   };
 }
 
@@ -192,7 +187,6 @@ function rulesOf(config: Config): CaptureRules {
       hstore: config['hstore.handling.mode'],
     },
     hasTombstones: config['tombstones.on.delete'],
-    placeholder: config['unavailable.value.placeholder'],
     ...selectionOf(config, snapshot !== 'no_data'),
   };
 }

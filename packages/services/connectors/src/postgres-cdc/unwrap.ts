@@ -4,22 +4,15 @@ import {
   type ConnectRecord,
   type Data,
   DataError,
+  DEBEZIUM_PLACEHOLDER,
   defineTransform,
   field,
   fieldOf,
   type Header,
   isStruct,
   type TransformPlugin,
-  type Value,
+  withoutPlaceholders,
 } from '@moldau/connect';
-
-/** The setting `unavailable.value.placeholder`. */
-export const PLACEHOLDER: ConfigField<string> = field.string({
-  doc: 'Text that stands for a large value that an update did not change, and that PostgreSQL did not send.',
-  default: '__debezium_unavailable_value',
-  importance: 'low',
-  check: (text) => (text === '' ? 'It must not be empty.' : undefined),
-});
 
 /** What a delete event becomes, and whether its tombstone stays. Compaction may have removed the event. */
 const MODES = {
@@ -29,6 +22,12 @@ const MODES = {
   rewrite: { deletes: 'rewrite', hasTombstones: false },
   'rewrite-with-tombstone': { deletes: 'rewrite', hasTombstones: true },
 } as const;
+
+/** The rows before and after a truncate event may be in other partitions, so no sink could apply it at the right moment. */
+const TRUNCATED =
+  'The table was truncated. Stop the sink, and empty its copy. If the topic has one partition, move the offset past this record. ' +
+  'Otherwise move the offsets to the end of the topic, and then start change capture once with snapshot.mode=always. ' +
+  'To keep the rows instead, give this transform truncate.handling.mode=skip.';
 
 const CONFIG = {
   'delete.tombstone.handling.mode': optionalChoice(
@@ -57,7 +56,16 @@ const CONFIG = {
     doc: 'A field of the row whose text, unless it is null or empty, becomes the topic.',
     default: '',
   }),
-  'unavailable.value.placeholder': PLACEHOLDER,
+  'truncate.handling.mode': field.choice(['fail', 'skip'], {
+    doc: 'A truncate event has no row. With `fail` it is a bad record, unless deletes are dropped too.',
+    default: 'fail',
+  }),
+  'unavailable.value.placeholder': field.string({
+    doc: 'The text that Debezium writes for a large value that the database did not send.',
+    default: DEBEZIUM_PLACEHOLDER,
+    importance: 'low',
+    check: (text) => (text === '' ? 'It must not be empty.' : undefined),
+  }),
 };
 
 /** Replaces the envelope of change capture with the row. */
@@ -65,8 +73,7 @@ export const extractNewRecordState: TransformPlugin = defineTransform({
   name: 'io.debezium.transforms.ExtractNewRecordState',
   aliases: ['ExtractNewRecordState', 'io.debezium.transforms.UnwrapFromEnvelope'],
   version: '1',
-  description:
-    'Replaces a change event with its row. It drops truncate events, and the fields whose value is unavailable.',
+  description: 'Replaces a change event with its row. It leaves out the fields whose value is unavailable.',
   exactNumbers: true,
   config: CONFIG,
   foreign: {
@@ -91,16 +98,19 @@ export const extractNewRecordState: TransformPlugin = defineTransform({
     ),
   create(config, context) {
     const { deletes, hasTombstones } = deleteRulesOf(config);
-    const isUnavailable = matcherOf(config['unavailable.value.placeholder']);
+    const withoutUnavailable = withoutPlaceholders(config['unavailable.value.placeholder']);
+    const skipsTruncate = config['truncate.handling.mode'] === 'skip' || (deletes === 'drop' && !hasTombstones);
     const fields = referencesOf(config['add.fields'], config['add.fields.prefix']);
     const headers = referencesOf(config['add.headers'], config['add.headers.prefix']);
     const tombstoneHeaders = headers.filter(({ path }) => path === 'op').map(({ name }) => text(name, 'd'));
-    return (original): ConnectRecord | null => {
-      if (original.value === null) return hasTombstones ? withHeaders(original, tombstoneHeaders) : null;
+    return (given): ConnectRecord | null => {
+      if (given.value === null) return hasTombstones ? withHeaders(given, tombstoneHeaders) : null;
+      const original = withoutUnavailable(given);
       const envelope = { value: original.value, schema: original.valueSchema };
       const op = child(envelope, 'op')?.value;
       // Other records, such as those of another connector in the same pipeline, pass.
-      if (typeof op !== 'string' || child(envelope, 'source') === undefined) return original;
+      if (typeof op !== 'string' || child(envelope, 'source') === undefined) return given;
+      if (op === 't' && !skipsTruncate) throw new DataError(TRUNCATED);
       if (op === 't' || (op === 'd' && deletes === 'drop')) return null;
 
       const row = op === 'd' ? deletedRow(envelope, original) : child(envelope, 'after');
@@ -121,8 +131,10 @@ export const extractNewRecordState: TransformPlugin = defineTransform({
       const taken = added.find(({ name }) => child(row, name) !== undefined && !name.startsWith('__'));
       if (taken !== undefined)
         throw new DataError(`add.fields would replace the column ${JSON.stringify(taken.name)}.`);
-      const kept = Object.entries(row.value).filter(([, value]) => !isUnavailable(value));
-      const value = Object.fromEntries([...kept, ...added.map(({ name, value }) => [name, value] as const)]);
+      const value = Object.fromEntries([
+        ...Object.entries(row.value),
+        ...added.map(({ name, value }) => [name, value] as const),
+      ]);
       if (row.schema?.type !== 'struct') return { ...record, value, valueSchema: undefined };
       const all = [
         ...row.schema.fields.filter(({ name }) => Object.hasOwn(value, name)),
@@ -196,14 +208,4 @@ export function child({ value, schema }: Data, name: string): Data | undefined {
     value: own,
     schema: schema?.type === 'struct' ? schema.fields.find((each) => each.name === name)?.schema : undefined,
   };
-}
-
-/**
- * Returns a test for the placeholder. In a column of bytes the placeholder is bytes, and JSON without a schema has
- * those as base64.
- */
-function matcherOf(placeholder: string): (value: Value) => boolean {
-  const bytes = Buffer.from(placeholder);
-  const base64 = bytes.toString('base64');
-  return (value) => value === placeholder || value === base64 || (value instanceof Uint8Array && bytes.equals(value));
 }

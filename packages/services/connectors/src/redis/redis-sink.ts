@@ -10,7 +10,7 @@ import {
   type Value,
 } from '@moldau/connect';
 import { checkTemplate, fillTemplate } from '../services/names.ts';
-import { bytesOf, orRejected } from '../services/payload.ts';
+import { bytesOf, orRejected, tombstoneError } from '../services/payload.ts';
 import { type Command, checkRedis, connectRedis, REDIS_FIELDS } from './redis-connection.ts';
 
 /** Commands that wait for their replies. */
@@ -52,7 +52,7 @@ export const redisSink: SinkConnector = defineSink({
     return {
       async put(records) {
         const commands = records.flatMap(
-          (record) => orRejected(context, record, () => commandsOf(record, context.config)) ?? [],
+          (record) => orRejected(context, record, () => [commandOf(record, context.config)]) ?? [],
         );
         while (commands.length > 0) await redis.send(commands.splice(0, PIPELINE_MAX));
       },
@@ -61,24 +61,22 @@ export const redisSink: SinkConnector = defineSink({
   },
 });
 
-/** Redis has no null, so such fields are left out. A tombstone is an entry with only its key, or none. */
-function commandsOf(record: SinkRecord, config: ConfigOf<typeof CONFIG>): Command[] {
+/** Redis has no null, so such fields are left out. A tombstone is an entry with only its key. */
+function commandOf(record: SinkRecord, config: ConfigOf<typeof CONFIG>): Command {
   const { 'key.field': keyField, 'value.field': valueField, 'stream.length.max': lengthMax } = config;
   const keys: Pair[] = keyField === '' ? [] : [[keyField, record.key ?? null]];
   const fields = [...keys, ...fieldsOf(record.value, valueField)].filter(([, value]) => value !== null);
   if (fields.length === 0) {
-    if (record.value === null) return [];
+    if (record.value === null) throw tombstoneError('key.field');
     throw new DataError('The value has no field, and an entry of a stream needs one.');
   }
   const trim = lengthMax === 0 ? [] : ['MAXLEN', '~', String(lengthMax)];
   return [
-    [
-      'XADD',
-      fillTemplate(config['redis.stream'], record),
-      ...trim,
-      '*',
-      ...fields.flatMap((pair) => pair.map(bytesOf)),
-    ],
+    'XADD',
+    fillTemplate(config['redis.stream'], record),
+    ...trim,
+    '*',
+    ...fields.flatMap((pair) => pair.map(bytesOf)),
   ];
 }
 

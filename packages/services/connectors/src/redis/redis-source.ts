@@ -11,7 +11,7 @@ import {
   type SourceContext,
   stringifyJson,
 } from '@moldau/connect';
-import { ON_GAP, reportGap } from '../services/gap.ts';
+import { ACCEPTED_GAPS, gapAt, stopAtGaps } from '../services/gap.ts';
 import { textOf } from '../services/payload.ts';
 import { checkRedis, connectRedis, REDIS_FIELDS, type Redis } from './redis-connection.ts';
 import { advance, idBefore, isAfter, type Position, positionOf, START, type StreamFacts } from './stream-position.ts';
@@ -31,7 +31,7 @@ const CONFIG = {
     doc: 'The field whose bytes are the value. Default: an object with all fields as text.',
   }),
   'batch.size': field.int({ default: 500, min: 1, max: 100_000, doc: 'Most entries of one read.' }),
-  'on.gap': ON_GAP,
+  'accepted.gaps': ACCEPTED_GAPS,
   ...REDIS_FIELDS,
 };
 
@@ -102,7 +102,7 @@ async function streamsWithNewEntries(redis: Redis, positions: ReadonlyMap<string
 function afterDeletion(context: Context, stream: string, from: Position): Read | undefined {
   const { id, count } = from;
   if (id === START.id || count === 0) return undefined;
-  reportGap(context, `The stream ${stream} was deleted. Entries that it had after ${id} were not read.`);
+  stopAt(context, stream, from, `was deleted. Entries that it had after ${id} were not read.`);
   return { records: [], position: { ...from, count: 0 } };
 }
 
@@ -122,30 +122,37 @@ async function readStream(
   if (failure !== undefined) throw failure;
   const facts = factsOf(info);
   if (facts.addedCount === undefined)
-    context.warn('version', 'Redis before version 7 does not tell of trimmed entries, so on.gap misses them.');
+    context.warn(
+      'version',
+      'Redis before version 7 does not tell of trimmed entries, so the source cannot notice them.',
+    );
   if (isAfter(from.id, facts.lastId)) {
-    reportGap(context, `The stream ${stream} ends before the entry ${from.id}: it was replaced, or lost its end.`);
+    stopAt(context, stream, from, `ends before the entry ${from.id}: it was replaced, or lost its end.`);
     // What the stream has may have been read before, but skipping it could lose entries.
     return { records: [], position: START };
   }
   const found = reply?.[0]?.[1] ?? [];
   const known = found[0]?.[0].toString() === from.id ? found[0] : undefined;
   if (known !== undefined && from.entry !== undefined && digestOf(known) !== from.entry) {
-    reportGap(context, `The stream ${stream} was replaced: its entry ${from.id} is not the one that was read.`);
+    stopAt(context, stream, from, `was replaced: its entry ${from.id} is not the one that was read.`);
     return { records: [], position: START };
   }
   const entries = known === undefined ? found.slice(0, countMax) : found.slice(1);
   const ids = entries.map(([id]) => id.toString());
   const { position, missingCount } = advance(from, { ids, isAll: ids.length < countMax }, facts);
-  if (missingCount > 0) reportGap(context, `The stream ${stream} has lost ${missingCount} entries that were not read.`);
+  if (missingCount > 0) stopAt(context, stream, from, `has lost ${missingCount} entries that were not read.`);
   if (missingCount < 0)
-    reportGap(context, `The stream ${stream} was replaced, or lost its end, after the entry ${from.id} was read.`);
+    stopAt(context, stream, from, `was replaced, or lost its end, after the entry ${from.id} was read.`);
   if (position.id === from.id && position.count === from.count) return undefined;
   const last = entries.at(-1);
   return {
     records: entries.flatMap((entry) => recordsOf(context, stream, entry)),
     position: { ...from, ...position, ...(last && { entry: digestOf(last) }) },
   };
+}
+
+function stopAt(context: Context, stream: string, { id, count, entry }: Position, what: string): void {
+  stopAtGaps(context, [gapAt([stream, id, count, entry], `The stream ${stream} ${what}`)]);
 }
 
 function digestOf([id, flat]: Entry): string {

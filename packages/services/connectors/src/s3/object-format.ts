@@ -20,7 +20,7 @@ export interface Row<T> {
 }
 
 export interface ObjectFormat<T> {
-  /** Returns undefined for a record that is left out. Throws `DataError`. */
+  /** Returns undefined for a record that the user has asked to leave out. Throws `DataError`. */
   row(record: SinkRecord): Row<T> | undefined;
   content(rows: readonly T[]): Promise<ObjectContent>;
 }
@@ -33,16 +33,16 @@ interface LineStyle extends Omit<ObjectContent, 'bytes'> {
 
 export const JSON_LINES: LineStyle = { separator: '\n', extension: '.json', type: 'application/x-ndjson' };
 
-/** One line for each record for which `lineOf` returns one. */
+/** One line for each record. */
 export function lines(
-  lineOf: (record: SinkRecord) => string | Uint8Array | undefined,
+  lineOf: (record: SinkRecord) => string | Uint8Array,
   { separator, extension, type, gzipLevel: level }: LineStyle,
 ): ObjectFormat<string | Uint8Array> {
   const end = Buffer.from(separator);
   return {
     row(record) {
       const data = lineOf(record);
-      return data === undefined ? undefined : { data, bytes: Buffer.byteLength(data) + end.length, layout: '' };
+      return { data, bytes: Buffer.byteLength(data) + end.length, layout: '' };
     },
     async content(rows) {
       const bytes = Buffer.concat(rows.flatMap((row) => [typeof row === 'string' ? Buffer.from(row) : row, end]));

@@ -2,6 +2,7 @@ import { createHash } from 'node:crypto';
 import { gzipSync } from 'node:zlib';
 import { present } from '@moldau/base';
 import { DataError, fieldOf, isStruct, type Schema, stringifyJson } from '@moldau/connect';
+import { tombstoneError } from '../services/payload.ts';
 import type { ObjectFormat } from './object-format.ts';
 import { type Column, columnOf } from './parquet-columns.ts';
 
@@ -47,7 +48,7 @@ export async function parquet({
   };
   return {
     row({ value, valueSchema }) {
-      if (value === null) return undefined;
+      if (value === null) throw tombstoneError('format=json and record.form=envelope');
       const table = tableFor(valueSchema ?? JSON_TEXT);
       const struct =
         valueSchema?.type === 'struct' ? value : { value: valueSchema === undefined ? stringifyJson(value) : value };

@@ -16,7 +16,7 @@ export type RecordForm = 'value' | 'envelope';
 
 export const RECORD_FORM: ConfigField<RecordForm> = field.choice(['value', 'envelope'], {
   default: 'value',
-  doc: 'An envelope has topic, partition, offset, timestamp, key, value and headers. Only envelopes show tombstones.',
+  doc: 'An envelope has topic, partition, offset, timestamp, key, value and headers. Without one a tombstone is a bad record.',
 });
 
 /** Returns the converter of keys for a sink with this form. A key that is not written must not fail the task. */
@@ -24,10 +24,18 @@ export function keyConverterFor(form: RecordForm): RawConfig {
   return { 'key.converter': form === 'envelope' ? 'StringConverter' : 'ByteArrayConverter' };
 }
 
-/** Returns a record as one line of JSON; undefined for a tombstone without an envelope. Throws `DataError`. */
-export function recordJson(record: SinkRecord, form: RecordForm): string | undefined {
+/** Returns the error for a tombstone that a sink cannot write. `remedy` names the settings with which it can. */
+export function tombstoneError(remedy: string): DataError {
+  return new DataError(
+    `The record is a tombstone, which deletes its key. Set ${remedy}, or drop tombstones with the transform Filter and the predicate RecordIsTombstone.`,
+  );
+}
+
+/** Returns a record as one line of JSON. Throws `DataError`. */
+export function recordJson(record: SinkRecord, form: RecordForm): string {
   const { origin, timestamp = null, key = null, value } = record;
-  if (form === 'value') return value === null ? undefined : stringifyJson(value);
+  if (form === 'value' && value === null) throw tombstoneError('record.form=envelope');
+  if (form === 'value') return stringifyJson(value);
   const headers = (record.headers ?? []).map((header) => ({
     name: header.name,
     // The header converter reads a date as its number of days, which means nothing without the schema.

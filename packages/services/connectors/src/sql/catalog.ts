@@ -24,6 +24,7 @@ const HOLDS = [
   'date',
   'decimal',
   'float',
+  'integer or float',
   'interval',
   'json',
   'time',

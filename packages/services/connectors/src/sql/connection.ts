@@ -1,6 +1,5 @@
 /** The settings with which the SQL source and sink name their database. */
 
-import { isIP } from 'node:net';
 import {
   allowedPath,
   ConfigError,
@@ -15,14 +14,14 @@ import { TLS_FIELDS } from '../services/tls.ts';
 import { serverStateOf } from './catalog.ts';
 import type { Database } from './database.ts';
 import { parseUrl, type ServerUrl } from './jdbc-url.ts';
-import { checkSslMode, SERVER_FIELDS, type Server, type SslMode, tlsOf } from './server.ts';
+import { checkSslMode, SERVER_FIELDS, type Server, type SslSetting, tlsOf } from './server.ts';
 import { checkTimeZone, TimeZone } from './time-zone.ts';
 
 type TextName = `connection.${'url' | 'user' | 'password'}` | 'db.timezone';
 
 export const CONNECTION_FIELDS: Readonly<Record<TextName, ConfigField<string>>> &
   typeof TLS_FIELDS & {
-    readonly 'connection.sslmode': ConfigField<SslMode>;
+    readonly 'connection.sslmode': ConfigField<SslSetting>;
     readonly 'query.timeout.ms': ConfigField<number>;
     readonly 'quote.sql.identifiers': ConfigField<'always' | 'never'>;
   } = {
@@ -114,7 +113,7 @@ export async function openDatabase(
   const { role = url.addresses.length > 1 && !access.isReadOnly ? 'primary' : undefined } = url.options;
   const failures: string[] = [];
   for (const address of url.addresses) {
-    const server = { ...loginOf(config, url), ...address };
+    const server = serverOf(config, url, address);
     let database: Database | undefined;
     try {
       database =
@@ -148,13 +147,8 @@ export function checkConnection(config: ConnectionConfig): ConfigProblems {
       return { [name]: 'A parameter of connection.url has another value for it. Remove one of the two.' };
     }
   }
-  const { user, sslMode } = loginOf(config, url);
-  if (user === '') return { 'connection.user': 'A database server needs a user.' };
-  // mysql2 would compare the certificate with the name localhost.
-  if (url.product === 'mariadb' && sslMode === 'verify-full' && url.addresses.some(({ host }) => isIP(host) !== 0)) {
-    return { 'connection.sslmode': 'With MariaDB, verify-full needs a host name. Use one, or verify-ca.' };
-  }
-  return checkSslMode(config, sslMode);
+  const { user = config['connection.user'], sslMode = config['connection.sslmode'] } = url.options;
+  return user === '' ? { 'connection.user': 'A database server needs a user.' } : checkSslMode(config, sslMode);
 }
 
 export function connectionWarnings(config: ConnectionConfig): ConfigProblems {
@@ -163,14 +157,20 @@ export function connectionWarnings(config: ConnectionConfig): ConfigProblems {
   return { 'connection.url': 'SQLite takes no parameters here. The text after ? is part of the name of the file.' };
 }
 
-function loginOf(config: ConnectionConfig, { database, options }: ServerUrl): Omit<Server, 'host' | 'port'> {
+function serverOf(
+  config: ConnectionConfig,
+  { database, options }: ServerUrl,
+  { host, port }: Pick<Server, 'host' | 'port'>,
+): Server {
   return {
+    host,
+    port,
     database,
     user: config['connection.user'],
     password: config['connection.password'],
     queryTimeoutMs: config['query.timeout.ms'],
     ...options,
-    ...tlsOf(config, options.sslMode ?? config['connection.sslmode']),
+    ...tlsOf(config, { host, setting: options.sslMode ?? config['connection.sslmode'] }),
   };
 }
 

@@ -23,6 +23,8 @@ export interface Rows {
 export interface Statement {
   readonly sql: string;
   readonly parameters?: readonly Cell[];
+  /** The column of each parameter. An error names it in place of the value. */
+  readonly columns?: readonly (string | undefined)[];
 }
 
 export interface TableName {
@@ -137,9 +139,17 @@ export function quoteTable({ quote }: Pick<Dialect, 'quote'>, { schema, name }: 
 }
 
 /** Builds a statement. `write` calls `bind` for each value, in the order of the text, and gets its placeholder. */
-export function withParameters(dialect: Dialect, write: (bind: (cell: Cell) => string) => string): Statement {
+export function withParameters(
+  dialect: Dialect,
+  write: (bind: (cell: Cell, column?: string) => string) => string,
+): Statement {
   const parameters: Cell[] = [];
-  return { sql: write((cell) => dialect.placeholder(parameters.push(cell))), parameters };
+  const columns: (string | undefined)[] = [];
+  const sql = write((cell, column) => {
+    columns.push(column);
+    return dialect.placeholder(parameters.push(cell));
+  });
+  return { sql, parameters, columns };
 }
 
 /** `Dialect.onConflict` of PostgreSQL and SQLite. */

@@ -83,7 +83,8 @@ type Found = { readonly [Name in keyof Options]?: Options[Name] | undefined };
 
 function postgresOptions(parameters: Parameters): Found {
   const unchecked = parameters.choice('sslfactory', { 'org.postgresql.ssl.nonvalidatingfactory': 'require' } as const);
-  const byFlag = parameters.choice('ssl', FLAGS) ? (unchecked ?? 'verify-full') : undefined;
+  const isUsed = parameters.choice('ssl', FLAGS);
+  const byFlag = isUsed === undefined ? undefined : isUsed ? (unchecked ?? 'verify-full') : 'disable';
   const connectMs = parameters.timeoutMs('connectTimeout', 1000);
   return {
     sslMode: parameters.choice('sslmode', SSL_MODES) ?? byFlag,

@@ -12,7 +12,7 @@ export function parseTimestamp(text: string): bigint {
   const [, year, month, day, time = '00:00:00', hours = '0', minutes = '0', era] = TIMESTAMP.exec(text) ?? [];
   const date = new Date(0);
   date.setUTCFullYear(era === undefined ? Number(year) : 1 - Number(year), Number(month) - 1, Number(day));
-  if (date.getUTCMonth() !== Number(month) - 1) throw new DataError(`${JSON.stringify(text)} is not a date.`);
+  if (date.getUTCMonth() !== Number(month) - 1) throw new DataError('The text is not a date.');
   const offsetMinutes = Number(hours) * 60 + Number(minutes) * (hours.startsWith('-') ? -1 : 1);
   return BigInt(date.getTime() - offsetMinutes * 60_000) * 1000n + parseTime(time);
 }
@@ -20,7 +20,7 @@ export function parseTimestamp(text: string): bigint {
 /** Returns a time as microseconds since midnight. MariaDB's may be negative, or longer than a day. */
 export function parseTime(text: string): bigint {
   const [, sign, hours, minutes, seconds, fraction = ''] = TIME.exec(text) ?? [];
-  if (sign === undefined) throw new DataError(`${JSON.stringify(text)} is not a time.`);
+  if (sign === undefined) throw new DataError('The text is not a time.');
   const whole = (Number(hours) * 60 + Number(minutes)) * 60 + Number(seconds);
   return BigInt(whole * 1e6 + Number(fraction.padEnd(6, '0').slice(0, 6))) * (sign === '' ? 1n : -1n);
 }
@@ -30,7 +30,7 @@ export function formatTimestamp(micros: bigint, { hasTime }: { hasTime: boolean 
   const ofDay = ((micros % MICROS_PER_DAY) + MICROS_PER_DAY) % MICROS_PER_DAY;
   const date = new Date(Number((micros - ofDay) / 1000n));
   const year = date.getUTCFullYear();
-  if (Number.isNaN(year)) throw new DataError(`${micros} microseconds since 1970 are not a date.`);
+  if (Number.isNaN(year)) throw new DataError('The number is not a date. Check its unit.');
   const day = `${pad(year > 0 ? year : 1 - year, 4)}-${pad(date.getUTCMonth() + 1, 2)}-${pad(date.getUTCDate(), 2)}`;
   return `${day}${hasTime ? ` ${formatTime(ofDay)}` : ''}${year > 0 ? '' : ' BC'}`;
 }

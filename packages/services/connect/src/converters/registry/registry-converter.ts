@@ -17,6 +17,7 @@ import {
 } from '@moldau/schemas';
 import { DataError } from '../../data/data-error.ts';
 import type { Schema, Value } from '../../data/schema.ts';
+import { unsentIn } from '../../data/unsent.ts';
 import type { Data } from '../../data/value.ts';
 import { DependencyError } from '../../sdk/errors.ts';
 import type { AsyncConverter, ConverterContext } from '../../sdk/plugin.ts';
@@ -116,6 +117,13 @@ export class RegistryConverter implements AsyncConverter {
 
   async #writer(source: Schema | undefined, topic: string): Promise<Writer> {
     const settings = this.#settings;
+    const unsent = source && this.#format.type !== 'JSON' ? unsentIn(source) : undefined;
+    // A reader with the whole schema would get null, and in Protobuf the later fields would change their numbers.
+    if (unsent !== undefined)
+      throw new DataError(
+        `The database did not send the unchanged value of ${unsent}, and this format cannot leave it out. Give the table REPLICA IDENTITY FULL. ` +
+          'Then start the source once with errors.tolerance=all and snapshot.mode=always.',
+      );
     const { id, target, isLatest } = await this.#target(source, topic);
     this.#checkType(target);
     const { write, messageIndexes } = this.#format.writer(target, source);

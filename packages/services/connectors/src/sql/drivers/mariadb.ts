@@ -48,6 +48,14 @@ const SEVERAL_ROWS = 1242;
  * CHECK in MySQL.
  */
 const REJECTED = new Set([1071, 1117, 1118, 1166, 1265, 1300, 1364, 1366, 1644, 3819]);
+/** Rejections whose message has only names: null, sizes, no default, foreign keys, CHECK. */
+const WITHOUT_VALUE = new Set([1048, 1071, 1117, 1118, 1264, 1265, 1364, 1406, 1451, 1452, 3819, 4025]);
+/** The end of the other messages, after the value. */
+const PLACE = / for (key|column) ('[^']+'|(`[^`]+`\.?)+)(?=( at row \d+)?$)/;
+/** The SQLSTATE of SIGNAL, whose message a trigger chooses. */
+const SIGNALLED = '45000';
+/** mysql2 gives each failure of the handshake the same code. */
+const LOST_IN_HANDSHAKE = /ECONNRESET|EPIPE|socket disconnected/;
 
 /** The default collation would take `a`, `A` and `a ` for the same key. MariaDB reads the first comment, and MySQL the second. */
 const EXACT_TEXT = 'CHARACTER SET utf8mb4 /*M! COLLATE utf8mb4_nopad_bin */ /*!80017 COLLATE utf8mb4_0900_bin */';
@@ -152,6 +160,8 @@ export class MariaDatabase implements Database {
     this.#queryTimeoutMs = queryTimeoutMs;
     // mysql2 only half closes a socket of its own, which stays open if the server is gone.
     this.#socket = connect({ host, port, noDelay: true, keepAlive: true, keepAliveInitialDelay: CONNECT_TIMEOUT_MS });
+    // For an IP address mysql2 gives TLS no host. Node then checks the certificate against this field, or else `localhost`.
+    Object.assign(this.#socket, { _host: host });
     this.#connection = mysql.createConnection({
       ...{ host, port, database, user, password, stream: this.#socket },
       ...(sslMode !== 'disable' && { ssl: { ...tls, verifyIdentity: sslMode === 'verify-full' } }),
@@ -290,7 +300,14 @@ function typeOf({ columnType, flags, decimals, characterSet, extendedFormat }: F
 function mariaError(error: unknown): unknown {
   if (!(error instanceof Error) || error instanceof RetriableError || error instanceof DataError) return error;
   const { code, errno = 0, sqlState = '' }: Error & Partial<mysql.QueryError> = error;
-  const isTransient = isNetworkError(error) || code === 'PROTOCOL_CONNECTION_LOST' || TRANSIENT_CODES.has(errno);
-  const Class = isTransient ? RetriableError : /^2[23]/.test(sqlState) || REJECTED.has(errno) ? DataError : Error;
+  if (/^2[23]/.test(sqlState) || REJECTED.has(errno) || sqlState === SIGNALLED) {
+    if (WITHOUT_VALUE.has(errno)) return new DataError(`MariaDB: ${error.message}`);
+    // The message may quote a value, so the error is no cause either.
+    const place = sqlState === SIGNALLED ? '' : (PLACE.exec(error.message)?.[0] ?? '');
+    return new DataError(`MariaDB has refused a value${place}: ${code ?? 'error'} (${errno}).`);
+  }
+  const isLost =
+    code === 'PROTOCOL_CONNECTION_LOST' || (code === 'HANDSHAKE_SSL_ERROR' && LOST_IN_HANDSHAKE.test(error.message));
+  const Class = isNetworkError(error) || isLost || TRANSIENT_CODES.has(errno) ? RetriableError : Error;
   return new Class(`MariaDB: ${error.message || code}`, { cause: error });
 }

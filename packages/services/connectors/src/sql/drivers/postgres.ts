@@ -44,6 +44,16 @@ const REPLICATION_SESSION = TEXT_FORMS.map((setting) => `SET ${setting}`).join('
 const TRANSIENT_CODES = /^(08|40|53|57|25006|25P0[34]|55006|55P03)/;
 /** SQLSTATE: one key twice in a statement, data, constraints, limits, RAISE in a trigger. */
 const REJECTED = /^(21|22|23|54|P0001)/;
+/** SQLSTATE of the errors whose message may quote a value, with the usual ones by name. */
+const QUOTING = /^(22|P0)/;
+const CONDITIONS: Readonly<Record<string, string>> = {
+  '22001': 'it is too long',
+  '22003': 'it is out of range',
+  '22007': 'it is no date or time',
+  '22008': 'it is out of range',
+  '22021': 'it has a zero byte, or a character that the encoding lacks',
+  '22P02': 'it does not have the form of its type',
+};
 
 const TYPE_NAMES: Readonly<Record<Kind, string>> = {
   boolean: 'boolean',
@@ -171,7 +181,7 @@ export class PostgresDatabase implements Database {
     await this.query({ sql: how });
   }
 
-  async query({ sql, parameters = [] }: Statement): Promise<Rows> {
+  async query({ sql, parameters = [], columns }: Statement): Promise<Rows> {
     if (this.#lost !== undefined) throw new RetriableError(`PostgreSQL: ${this.#lost.message}`, { cause: this.#lost });
     const timer = setTimeout(
       () => this.fail(new RetriableError('PostgreSQL did not answer in time.')),
@@ -195,7 +205,7 @@ export class PostgresDatabase implements Database {
         matchCount: rowCount ?? 0,
       };
     } catch (error) {
-      throw postgresError(error);
+      throw postgresError(error, columns);
     } finally {
       clearTimeout(timer);
     }
@@ -236,11 +246,24 @@ export function postgresType(type: { readonly dataTypeID: number; readonly dataT
 }
 
 /** Returns the error of the connectors for one of pg. */
-export function postgresError(error: unknown): unknown {
-  if (!(error instanceof Error) || error instanceof RetriableError) return error;
+export function postgresError(original: unknown, columns: Statement['columns'] = []): unknown {
+  if (!(original instanceof Error) || original instanceof RetriableError) return original;
+  const error = original instanceof pg.DatabaseError ? withoutValues(original, columns) : original;
   const state = error instanceof pg.DatabaseError ? (error.code ?? '') : '';
   // pg reports a closed socket and a timeout of the login without a code.
   const isLost = isNetworkError(error) || /^(Connection terminated|timeout expired)/.test(error.message);
   const Class = isLost || TRANSIENT_CODES.test(state) ? RetriableError : REJECTED.test(state) ? DataError : Error;
   return new Class(`PostgreSQL: ${error.message || 'No address of the host accepts connections.'}`, { cause: error });
+}
+
+/** Replaces an error that may quote a value of a row. A trigger chooses its own message, with any SQLSTATE. */
+function withoutValues(error: pg.DatabaseError, columns: NonNullable<Statement['columns']>): pg.DatabaseError {
+  const { code = '', routine, where = '' } = error;
+  const isRaised = routine === 'exec_stmt_raise';
+  if (!isRaised && !QUOTING.test(code)) return error;
+  const column = isRaised ? undefined : columns[Number(/\$(\d+)/.exec(where)?.[1]) - 1];
+  const what = column === undefined ? 'A value' : `The value of the column ${JSON.stringify(column)}`;
+  const why = isRaised ? 'a trigger or a function has raised an error' : (CONDITIONS[code] ?? 'it is not valid');
+  const message = `${what} is refused, because ${why} (SQLSTATE ${code}). The log of the server has the details.`;
+  return Object.assign(new pg.DatabaseError(message, error.length, error.name), { code });
 }

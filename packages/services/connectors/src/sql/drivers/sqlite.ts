@@ -22,6 +22,8 @@ const BUSY_TIMEOUT_MS = 1000;
 const TRANSIENT_CODES = new Set([5, 6, 10, 13]);
 /** Result codes: too big, constraint, mismatch of types. */
 const REJECTED = new Set([18, 19, 20]);
+/** The extended code of RAISE in a trigger, whose message may quote the row. */
+const RAISED = 1811;
 
 /** Decimals are text: SQLite would round them to 15 digits. */
 const TYPE_NAMES: Partial<Record<Kind, string>> = {
@@ -48,7 +50,8 @@ const SQLITE: Dialect = {
   isNoTime: (column) => `iif(typeof(${column}) = 'text', unixepoch(${column}), ${column}) IS NULL`,
   columns: ({ schema = 'main', name }) => ({
     sql: `SELECT name,
-        CASE WHEN type LIKE '%INT%' THEN 'decimal' WHEN upper(substr(type, 1, 4)) IN ('NUME', 'DECI', 'REAL', 'FLOA', 'DOUB') THEN 'float' END,
+        CASE WHEN type LIKE '%INT%' THEN 'decimal' WHEN upper(substr(type, 1, 4)) IN ('NUME', 'DECI') THEN 'integer or float'
+          WHEN upper(substr(type, 1, 4)) IN ('REAL', 'FLOA', 'DOUB') THEN 'float' END,
         false, NULL, "notnull" AND dflt_value IS NULL, pk = 1 AND type LIKE 'INTEGER' AND max(pk) OVER () = 1, false
       FROM pragma_table_info(?, ?)`,
     parameters: [name, schema],
@@ -128,7 +131,7 @@ export class SqliteDatabase implements Database {
 
 function inputOf(cell: Cell): SQLInputValue {
   if (typeof cell === 'bigint' && BigInt.asIntN(64, cell) !== cell) {
-    throw new DataError(`SQLite has no integer as large as ${cell}.`);
+    throw new DataError('SQLite has no integers of more than 64 bits.');
   }
   // SQLite would store null.
   if (Number.isNaN(cell)) return 'NaN';
@@ -151,6 +154,7 @@ function typeOf(declared: string): Column['type'] {
 
 function sqliteError(error: unknown, what = 'SQLite'): unknown {
   if (!(error instanceof Error && 'errcode' in error)) return error;
+  if (error.errcode === RAISED) return new DataError(`${what}: A trigger has refused the row.`);
   const code = Number(error.errcode) & 0xff;
   const Class = TRANSIENT_CODES.has(code) ? RetriableError : REJECTED.has(code) ? DataError : Error;
   return new Class(`${what}: ${error.message}`, { cause: error });

@@ -12,6 +12,7 @@ import {
   type Data,
   DataError,
   fieldOf,
+  fitsDouble,
   isExactNumber,
   isList,
   isStruct,
@@ -99,13 +100,15 @@ export function cellOfData(data: Data, target: CellTarget): Cell {
 
 /** Whether a column would change a number without an error. */
 export function isRounded(cell: Cell, { holds, scale }: TableColumn): boolean {
-  const isAtRisk = holds === 'float' ? typeof cell === 'string' : scale !== undefined && !Number.isInteger(cell);
-  const decimal = isAtRisk ? parseDecimal(String(cell)) : undefined;
-  if (decimal === undefined) return false;
-  if (Math.abs(decimal.scale) > NUMBER_LENGTH_MAX) return true;
-  if (scale !== undefined) return unscaledAt(decimal, scale) === undefined;
-  const nearest = parseDecimal(String(Number(cell)));
-  return nearest === undefined || unscaledAt(nearest, decimal.scale) !== decimal.unscaled;
+  if (holds === 'float' || holds === 'integer or float') {
+    const text = typeof cell === 'string' || typeof cell === 'bigint' ? String(cell) : '';
+    const isInteger =
+      holds === 'integer or float' && /^-?\d{1,19}$/.test(text) && BigInt.asIntN(64, BigInt(text)) === BigInt(text);
+    return !isInteger && parseDecimal(text) !== undefined && !fitsDouble(text);
+  }
+  const decimal = scale === undefined || Number.isInteger(cell) ? undefined : parseDecimal(String(cell));
+  if (decimal === undefined || scale === undefined) return false;
+  return Math.abs(decimal.scale) > NUMBER_LENGTH_MAX || unscaledAt(decimal, scale) === undefined;
 }
 
 /** PostgreSQL would drop the offset of a time for a column without a zone, and MariaDB would reject it. */

@@ -3,8 +3,10 @@ import { type Origin, RetriableError, type SinkRecord, type StoredOffset } from 
 import type { Kind } from '../column-type.ts';
 import { type Cell, type Database, quoteTable, type TableName, withParameters } from '../database.ts';
 import { writeChanges } from './statements.ts';
-import { SinkTables } from './tables.ts';
+import { SchemaChangeError, SinkTables } from './tables.ts';
 
+/** The default of `offsets.table`. Sources that take all tables of a database leave it out. */
+export const OFFSETS_TABLE = 'moldau_connect_offsets';
 const KEY_COUNT = 3;
 /**
  * Has `OFFSET EPOCH TOPIC_ID`. Versions before 0.2, and operators, change only `next_offset`, so the epoch counts only
@@ -21,8 +23,6 @@ export class SinkOffsets {
   readonly #connector: string;
   /** The offsets as this task has last read or written them. */
   readonly #known = new Map<string, StoredOffset>();
-  #hasEpochs = false;
-  #mayAddEpochs = false;
 
   constructor(database: Database, table: TableName, connector: string) {
     this.#database = database;
@@ -30,27 +30,21 @@ export class SinkOffsets {
     this.#connector = connector;
   }
 
-  /** Creates the table if it is missing. */
+  /** Creates the table, or its column for epochs, if it is missing. Call it outside of a transaction. */
   async create(): Promise<void> {
-    const columns = await new SinkTables(this.#database).ensure(this.#needs([]), { canCreate: true, canEvolve: false });
-    this.#hasEpochs = columns.has(this.#database.dialect.fold(EPOCH_COLUMN));
-    this.#mayAddEpochs = !this.#hasEpochs;
-  }
-
-  /** Adds the column for epochs, outside of a transaction. Returns a warning if the database does not permit that. */
-  async addEpochs(): Promise<string | undefined> {
-    if (!this.#mayAddEpochs) return undefined;
-    this.#mayAddEpochs = false;
+    const needed = {
+      table: this.#table,
+      keyCount: KEY_COUNT,
+      fields: this.#fields({ topic: '', partition: 0, offset: 0n }),
+    };
     try {
-      const needs = this.#needs([{ name: EPOCH_COLUMN, kind: 'string', cell: null }]);
-      await new SinkTables(this.#database).ensure(needs, { canCreate: false, canEvolve: true });
-      this.#hasEpochs = true;
-      return undefined;
-    } catch (error) {
-      if (error instanceof RetriableError) throw error;
-      const { dialect } = this.#database;
-      const statement = `ALTER TABLE ${quoteTable(dialect, this.#table)} ADD COLUMN ${EPOCH_COLUMN} TEXT`;
-      return `The sink cannot store leader epochs, so it may skip records after an unclean election. Run ${statement}, and restart the task. ${String(error)}`;
+      await new SinkTables(this.#database).ensure(needed, { canCreate: true, canEvolve: true });
+    } catch (cause) {
+      if (!(cause instanceof SchemaChangeError)) throw cause;
+      throw new Error(
+        `The sink stores its offsets in the database, and cannot prepare their table. Run this, grant its user SELECT, INSERT and UPDATE on the table, and restart the task: ${cause.sql}`,
+        { cause },
+      );
     }
   }
 
@@ -73,7 +67,7 @@ export class SinkOffsets {
 
   async #stored(): Promise<StoredOffset[]> {
     const { dialect } = this.#database;
-    const columns = `topic, partition_id, next_offset${this.#hasEpochs ? `, ${EPOCH_COLUMN}` : ''}`;
+    const columns = `topic, partition_id, next_offset, ${EPOCH_COLUMN}`;
     const select = `SELECT ${columns} FROM ${quoteTable(dialect, this.#table)}`;
     const { rows } = await this.#database.query(
       withParameters(
@@ -88,17 +82,35 @@ export class SinkOffsets {
     });
   }
 
-  /**
-   * Sets an offset back to where its partition has lost records, in a transaction. A row that another task has changed
-   * meanwhile stays: that task may have set it back already, and written new records.
-   */
+  /** Sets an offset back to where its partition has lost records, in a transaction. */
   async rewind(from: Origin): Promise<void> {
-    await this.#upsert([this.#fields(from).slice(0, KEY_COUNT)]);
-    const [stored] = await this.#storedOf([from]);
-    const known = this.#known.get(partitionKey(from));
-    if (stored === undefined || stored.offset < from.offset) return;
-    if (stored.offset === known?.offset && stored.epoch?.leaderEpoch === known.epoch?.leaderEpoch)
-      await this.#upsert([this.#fields(from)]);
+    const [stored] = await this.#lockUnchanged([from]);
+    if (stored !== undefined && stored.offset >= from.offset) await this.#upsert([this.#fields(from)]);
+  }
+
+  /** Removes offsets, in a transaction. */
+  async forget(partitions: readonly PartitionName[]): Promise<void> {
+    const rows = (await this.#lockUnchanged(partitions)).map((stored) => this.#fields(stored));
+    await this.#upsert(
+      rows.map((fields) => fields.map((each, at) => (at < KEY_COUNT ? each : { ...each, cell: null }))),
+    );
+  }
+
+  /**
+   * Locks the rows, and returns those that are as this task knows them. Another task may have set the others back already,
+   * and written new records.
+   */
+  async #lockUnchanged(partitions: readonly PartitionName[]): Promise<StoredOffset[]> {
+    await this.#lock(partitions);
+    return (await this.#storedOf(partitions)).filter((stored) => {
+      const known = this.#known.get(partitionKey(stored));
+      return stored.offset === known?.offset && stored.epoch?.leaderEpoch === known.epoch?.leaderEpoch;
+    });
+  }
+
+  /** An upsert of only the key locks the row, and leaves its offset as it is. */
+  async #lock(partitions: readonly PartitionName[]): Promise<void> {
+    await this.#upsert(partitions.map((each) => this.#fields({ ...each, offset: 0n }).slice(0, KEY_COUNT)));
   }
 
   /**
@@ -111,13 +123,12 @@ export class SinkOffsets {
     const origins = records.map(({ origin, epoch }) => ({ ...origin, epoch }));
     const firsts = new Map(origins.toReversed().map((origin) => [partitionKey(origin), origin]));
     const lasts = [...new Map(origins.map((origin) => [partitionKey(origin), origin])).values()];
-    // An upsert of only the key locks the row, and leaves its offset as it is.
-    await this.#upsert(lasts.map((last) => this.#fields(last).slice(0, KEY_COUNT)));
+    await this.#lock(lasts);
     for (const stored of await this.#storedOf(lasts)) {
       if (stored.offset <= (firsts.get(partitionKey(stored))?.offset ?? 0n)) continue;
       throw new RetriableError(
         `The database has the records of ${stored.topic}, partition ${stored.partition}, up to offset ${stored.offset}. ` +
-          `The task continues there. If the topic was created again, delete its rows in ${this.#table.name}.`,
+          `The task continues there. Connectors that share ${this.#table.name} need different names.`,
       );
     }
     const ends = lasts.map((last) => ({ ...last, offset: last.offset + 1n }));
@@ -132,7 +143,7 @@ export class SinkOffsets {
   async forgetBefore(restoreId: string): Promise<boolean> {
     const { dialect } = this.#database;
     const mark = { topic: `restore ${restoreId}`, partition: 0, offset: 0n };
-    await this.#upsert([this.#fields(mark).slice(0, KEY_COUNT)]);
+    await this.#lock([mark]);
     const stored = await this.#stored();
     if (stored.some(({ topic }) => topic === mark.topic)) return false;
     const update = `UPDATE ${quoteTable(dialect, this.#table)} SET next_offset = NULL`;
@@ -141,11 +152,6 @@ export class SinkOffsets {
     );
     await this.#upsert([this.#fields(mark)]);
     return stored.length > 0;
-  }
-
-  #needs(more: readonly RowField[]) {
-    const fields = this.#fields({ topic: '', partition: 0, offset: 0n }).slice(0, KEY_COUNT + 1);
-    return { table: this.#table, keyCount: KEY_COUNT, fields: [...fields, ...more] };
   }
 
   async #upsert(rows: readonly RowField[][]): Promise<void> {
@@ -162,7 +168,7 @@ export class SinkOffsets {
       { name: 'topic', kind: 'string', cell: topic },
       { name: 'partition_id', kind: 'int32', cell: partition },
       { name: 'next_offset', kind: 'int64', cell: offset },
-      ...(this.#hasEpochs ? [{ name: EPOCH_COLUMN, kind: 'string', cell: text } as const] : []),
+      { name: EPOCH_COLUMN, kind: 'string', cell: text },
     ];
   }
 }

@@ -1,6 +1,7 @@
 /** Turns a record into the change of a row. */
 
-import { type Data, DataError, fieldOf, isMap, isStruct, type SinkRecord } from '@moldau/connect';
+import { type Data, DataError, fieldOf, isMap, isStruct, type SinkRecord, unsentOf } from '@moldau/connect';
+import { tombstoneError } from '../../services/payload.ts';
 import { SCHEMAS } from '../column-type.ts';
 import type { TableName } from '../database.ts';
 
@@ -30,6 +31,8 @@ export interface SinkRow {
   readonly keyCount: number;
   /** The key comes first. */
   readonly fields: readonly Named[];
+  /** The columns whose values the source's database did not send. */
+  readonly unsent: readonly string[];
 }
 
 type Named = Data & { readonly name: string };
@@ -37,9 +40,7 @@ type Named = Data & { readonly name: string };
 /** Throws `DataError`. */
 export function rowOf(record: SinkRecord, rules: RowRules): SinkRow {
   const isDelete = record.value === null;
-  if (isDelete && !rules.canDelete) {
-    throw new DataError('The record is a tombstone. Set delete.enabled=true, or drop tombstones with a transform.');
-  }
+  if (isDelete && !rules.canDelete) throw tombstoneError('delete.enabled=true and pk.mode=record_key');
   const values = isDelete ? [] : valuesOf(record, rules);
   const keys = keysOf(record, values, rules);
   const isWanted = (name: string): boolean => rules.valueFields.length === 0 || rules.valueFields.includes(name);
@@ -49,6 +50,7 @@ export function rowOf(record: SinkRecord, rules: RowRules): SinkRow {
     table: { schema: rules.table.schema, name: rules.table.name.split(/\$\{topic\}/).join(record.topic) },
     isDelete,
     keyCount: keys.length,
+    unsent: unsentOf(record).filter(isWanted),
     fields: fields.map((each) => (rules.timeFields.includes(each.name) ? asTimestamp(each, rules) : each)),
   };
 }

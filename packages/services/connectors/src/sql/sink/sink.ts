@@ -25,7 +25,7 @@ import {
   zoneOf,
 } from '../connection.ts';
 import { type Database, inTransaction, parseTableName } from '../database.ts';
-import { SinkOffsets } from './offsets.ts';
+import { OFFSETS_TABLE, SinkOffsets } from './offsets.ts';
 import { type RowRules, rowOf } from './row.ts';
 import { type Change, writeChanges } from './statements.ts';
 import { type FitRules, SinkTables } from './tables.ts';
@@ -81,13 +81,9 @@ const CONFIG = {
     doc: 'The unit of Unix time in those fields.',
     default: 'microseconds',
   }),
-  'exactly.once': field.boolean({
-    doc: 'Whether the offsets are stored in the database, in the transaction of their records.',
-    default: false,
-  }),
   'offsets.table': field.string({
-    doc: 'Table for the offsets of `exactly.once`. It is created if it is missing.',
-    default: 'moldau_connect_offsets',
+    doc: 'Table for the offsets, which change in the transaction of their records. It is created if it is missing.',
+    default: OFFSETS_TABLE,
     importance: 'low',
   }),
 };
@@ -99,20 +95,15 @@ const FOREIGN: ForeignSettings = {
       names: ['table.types'],
       why: 'The sink writes to whatever has the name: a table, a partitioned table or a view.',
     },
+    { names: ['exactly.once'], why: 'The sink always stores its offsets in the database.' },
+    { names: ['trim.sensitive.log'], why: 'No error quotes a value.' },
     { names: ['mssql.use.merge.holdlock'], why: 'It concerns SQL Server.' },
   ],
   warned: [
     ...CONNECTION_FOREIGN.warned,
     { names: ['date.timezone'], why: 'A date is the same day in each time zone.', harmless: ['UTC'] },
   ],
-  unsupported: [
-    ...CONNECTION_FOREIGN.unsupported,
-    {
-      names: ['trim.sensitive.log'],
-      instead: "Remove it. An error has no statement and no row, but the database's message may quote one value.",
-      harmless: ['false'],
-    },
-  ],
+  unsupported: CONNECTION_FOREIGN.unsupported,
 };
 
 /** The longest wait for dead letters within a transaction, whose locks may hold up other users of the database. */
@@ -155,7 +146,7 @@ class SqlSinkTask implements SinkTask {
   readonly #context: SinkContext<Config>;
   readonly #database: Database;
   readonly #rules: RowRules & FitRules;
-  readonly #offsets: SinkOffsets | undefined;
+  readonly #offsets: SinkOffsets;
 
   constructor(context: SinkContext<Config>, database: Database) {
     const { config, connector } = context;
@@ -176,18 +167,12 @@ class SqlSinkTask implements SinkTask {
       mode: config['insert.mode'],
       zone: zoneOf(config),
       isUnquoted: config['quote.sql.identifiers'] === 'never',
-      warn: (text) => context.warn(text, text),
     };
-    const offsetsTable = parseTableName(config['offsets.table']);
-    this.#offsets = config['exactly.once'] ? new SinkOffsets(database, offsetsTable, connector) : undefined;
+    this.#offsets = new SinkOffsets(database, parseTableName(config['offsets.table']), connector);
   }
 
-  async assigned(
-    partitions: readonly PartitionName[],
-    restoreId?: string,
-  ): Promise<readonly StoredOffset[] | undefined> {
+  async assigned(partitions: readonly PartitionName[], restoreId?: string): Promise<readonly StoredOffset[]> {
     const offsets = this.#offsets;
-    if (offsets === undefined) return undefined;
     await offsets.create();
     if (
       restoreId !== undefined &&
@@ -201,24 +186,26 @@ class SqlSinkTask implements SinkTask {
   }
 
   async truncated(from: Origin): Promise<void> {
-    await inTransaction(this.#database, 'write', async () => await this.#offsets?.rewind(from));
+    await inTransaction(this.#database, 'write', () => this.#offsets.rewind(from));
+  }
+
+  async forget(partitions: readonly PartitionName[]): Promise<void> {
+    await inTransaction(this.#database, 'write', () => this.#offsets.forget(partitions));
   }
 
   /** Writes each batch in one transaction. */
   async put(records: readonly SinkRecord[]): Promise<void> {
     const size = Math.max(1, this.#context.config['batch.size']);
-    const warning = records[0]?.epoch && (await this.#offsets?.addEpochs());
-    if (warning !== undefined) this.#context.warn('epochs', warning);
     for (let start = 0; start < records.length; start += size) {
       const batch = records.slice(start, start + size);
       const rows = await this.#rowsOf(batch);
       const stored = await inTransaction(this.#database, 'write', async () => {
-        const ends = await this.#offsets?.advance(batch);
+        const ends = await this.#offsets.advance(batch);
         await this.#write(rows);
-        if (this.#offsets !== undefined) await this.#flushDeadLetters();
-        return ends ?? [];
+        await this.#flushDeadLetters();
+        return ends;
       });
-      this.#offsets?.remember(stored);
+      this.#offsets.remember(stored);
     }
   }
 
@@ -266,9 +253,8 @@ class SqlSinkTask implements SinkTask {
     await database.query({ sql: 'SAVEPOINT attempt' });
     try {
       for (const { table } of await writeChanges(database, rows)) {
-        this.#rules.warn(
-          `Some records found no row to update in ${JSON.stringify(table.name)}. insert.mode=upsert would add them.`,
-        );
+        const text = `Some records found no row to update in ${JSON.stringify(table.name)}. insert.mode=upsert would add them.`;
+        this.#context.warn(text, text);
       }
     } catch (error) {
       if (!(error instanceof DataError)) throw error;

@@ -90,7 +90,7 @@ function isAlike(first: Change, row: Change): boolean {
 function deleteOf(dialect: Dialect, run: Run): Statement {
   return withParameters(dialect, (bind) => {
     const conditions = run.map(({ fields }) =>
-      fields.map(({ name, cell }) => `${dialect.quote(name)} = ${bind(cell)}`).join(' AND '),
+      fields.map(({ name, cell }) => `${dialect.quote(name)} = ${bind(cell, name)}`).join(' AND '),
     );
     return `DELETE FROM ${quoteTable(dialect, run[0].table)} WHERE ${conditions.join(' OR ')}`;
   });
@@ -102,7 +102,7 @@ function insertOf(dialect: Dialect, run: Run): Statement {
   const keys = names.slice(0, keyCount);
   const updated = names.length > keyCount ? names.slice(keyCount) : keys;
   return withParameters(dialect, (bind) => {
-    const tuples = run.map((row) => `(${row.fields.map(({ cell }) => bind(cell)).join(', ')})`);
+    const tuples = run.map((row) => `(${row.fields.map(({ name, cell }) => bind(cell, name)).join(', ')})`);
     const insert = `INSERT INTO ${quoteTable(dialect, table)} (${names.join(', ')}) VALUES ${tuples.join(', ')}`;
     return action === 'insert' ? insert : `${insert} ${dialect.onConflict({ keys, updated })}`;
   });
@@ -111,7 +111,7 @@ function insertOf(dialect: Dialect, run: Run): Statement {
 function updateOf(dialect: Dialect, { table, fields, keyCount }: Change): Statement {
   return withParameters(dialect, (bind) => {
     const pairs = (some: Change['fields']): string[] =>
-      some.map(({ name, cell }) => `${dialect.quote(name)} = ${bind(cell)}`);
+      some.map(({ name, cell }) => `${dialect.quote(name)} = ${bind(cell, name)}`);
     const updated = pairs(fields.length > keyCount ? fields.slice(keyCount) : fields);
     return `UPDATE ${quoteTable(dialect, table)} SET ${updated.join(', ')} WHERE ${pairs(fields.slice(0, keyCount)).join(' AND ')}`;
   });

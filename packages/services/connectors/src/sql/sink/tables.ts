@@ -19,12 +19,21 @@ export interface FitRules extends TableRights {
   readonly mode: InsertMode;
   readonly zone: TimeZone;
   readonly isUnquoted: boolean;
-  warn(text: string): void;
 }
 
 interface TableRights {
   readonly canCreate: boolean;
   readonly canEvolve: boolean;
+}
+
+/** The database has refused to create or alter a table. */
+export class SchemaChangeError extends Error {
+  readonly sql: string;
+
+  constructor(sql: string, cause: unknown) {
+    super(cause instanceof Error ? cause.message : String(cause), { cause });
+    this.sql = sql;
+  }
 }
 
 /**
@@ -55,13 +64,19 @@ export class SinkTables {
       if (column === undefined) return [];
       const cell = cellOfData(field, { holds: column.holds, isArray: column.isArray, zone: rules.zone });
       if (isRounded(cell, column)) {
-        rules.warn(
-          `The column ${JSON.stringify(column.name)} of ${JSON.stringify(table.name)} rounds numbers. Give it a type with more digits.`,
+        throw new DataError(
+          `The column ${JSON.stringify(column.name)} of ${JSON.stringify(table.name)} would round the number. Give it a type with more digits.`,
         );
       }
       return [{ name: field.name, cell, column }];
     });
     if (fields.length === 0) throw new DataError('The record has no field to write.');
+    const unsent = row.unsent.find((name) => columns.has(fold(name)) && !names.has(fold(name)));
+    if (unsent !== undefined && rules.mode === 'insert' && !row.isDelete) {
+      throw new DataError(
+        `The source's database did not send the unchanged value of ${JSON.stringify(unsent)}. Set insert.mode=upsert, or give its table REPLICA IDENTITY FULL.`,
+      );
+    }
     if (row.isDelete || rules.mode !== 'upsert')
       return { table, keyCount, fields, action: row.isDelete ? 'delete' : rules.mode };
     if (fields.slice(0, keyCount).every(({ column }) => column.lacksUniqueIndex)) {
@@ -92,7 +107,7 @@ export class SinkTables {
       } catch (error) {
         if (error instanceof RetriableError) throw error;
         // Another task may have done the same meanwhile.
-        failure = error;
+        failure = error instanceof DataError ? error : new SchemaChangeError(sql, error);
       }
       columns = await this.#columns(needed.table);
       if (!columns.has(dialect.fold(field.name))) throw failure;

@@ -3,8 +3,9 @@
  * position. What it compares is in the field `audit` of the offset, so it also finds what happened while the task was stopped.
  */
 
-import { hash } from 'node:crypto';
+import { hash, randomUUID } from 'node:crypto';
 import { type JsonObject, stringifyJson } from '@moldau/connect';
+import { type Gap, gapAt } from '../../services/gap.ts';
 import type { ServerState } from '../catalog.ts';
 import type { Cell, Column, Database, Rows, TableName } from '../database.ts';
 import type { Position, Range, RowOrder } from './order.ts';
@@ -40,6 +41,8 @@ interface Facts {
   tally?: Tally | undefined;
   /** Whether rows without a position were there before any audit. They do not stop a connector that has run with them. */
   hasOldNulls?: boolean | undefined;
+  /** Unread rows that are not accepted yet. A later audit might find them at another position, or not at all. */
+  gap?: Gap | undefined;
 }
 
 export interface AuditRules {
@@ -49,8 +52,8 @@ export interface AuditRules {
   readonly pollMs: number;
   readonly filterBytesMax: number;
   readonly failsOnNull: boolean;
-  /** Fails the task, or warns. */
-  reportGap(what: string): void;
+  /** Throws unless the gap is accepted. */
+  stopAt(gap: Gap): void;
   warn(key: string, text: string | undefined): void;
 }
 
@@ -89,6 +92,16 @@ export class Audit {
     this.#facts.ends ??= ends;
   }
 
+  get hasGap(): boolean {
+    return this.#facts.gap !== undefined;
+  }
+
+  /** Throws if a gap was found and is not accepted. Call it after the offset with that gap has been yielded. */
+  passGap(): void {
+    if (this.#facts.gap !== undefined) this.#rules.stopAt(this.#facts.gap);
+    this.#facts.gap = undefined;
+  }
+
   /** Runs in the transaction of each page, before it. */
   async run(position: Position | undefined, state: ServerState): Promise<void> {
     const startMs = performance.now();
@@ -105,6 +118,8 @@ export class Audit {
       await this.#checkCount(position);
       const late = await this.#sweep.step(position);
       if (late !== undefined) this.#reportLate(position, late);
+      // The same rows must not become a second gap.
+      if (this.hasGap) this.#sweep.reset();
     }
     this.#facts.storage = storage;
     this.#dueMs = startMs + Math.max(this.#rules.pollMs, PAUSE_FACTOR * (performance.now() - startMs));
@@ -146,7 +161,7 @@ export class Audit {
   }
 
   async #checkWitnesses(position: Position, isRebuilt: boolean): Promise<void> {
-    const { label, reportGap, warn } = this.#rules;
+    const { label, warn } = this.#rules;
     const { witness, ends: [oldest, newest] = [] } = this.#facts;
     const last = await this.#top({ last: position });
     // They are read before the old ones are compared, so that a refill in between is found.
@@ -157,7 +172,7 @@ export class Audit {
     }
     const differ = `up to the offset ${stringifyJson(position)} differ from those that were read. Reset the offsets to read them.`;
     if (isRebuilt && witness && last && (await this.#stateOf(witness)) !== 'same') {
-      reportGap(`The ${label} was replaced or refilled: its rows ${differ}`);
+      this.#noteGap(`The ${label} was replaced or refilled: its rows ${differ}`);
     } else if (
       oldest &&
       newest &&
@@ -200,9 +215,13 @@ export class Audit {
       this.#order.time === undefined
         ? 'Each row needs a higher id than all before it.'
         : 'Check db.timezone, and raise timestamp.delay.interval.ms.';
-    this.#rules.reportGap(
+    this.#noteGap(
       `The ${this.#rules.label} has got rows behind the offset ${stringifyJson(position)}, ${which}. Reset or lower the offset to read them. ${advice}`,
     );
+  }
+
+  #noteGap(what: string): void {
+    this.#facts.gap ??= gapAt([randomUUID()], what);
   }
 
   async #count(range: Range): Promise<number> {

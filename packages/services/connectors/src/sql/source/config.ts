@@ -8,7 +8,7 @@ import {
   type ForeignSettings,
   field,
 } from '@moldau/connect';
-import { ON_GAP } from '../../services/gap.ts';
+import { ACCEPTED_GAPS } from '../../services/gap.ts';
 import { idleSettings } from '../../services/setting-checks.ts';
 import { DECIMAL_MODE } from '../column-type.ts';
 import { CONNECTION_FIELDS, CONNECTION_FOREIGN, checkConnection, connectionWarnings } from '../connection.ts';
@@ -28,7 +28,7 @@ type SourceFields = typeof CONNECTION_FIELDS &
       > &
       Record<'validate.non.null' | 'numeric.precision.mapping', boolean> &
       Record<'mode', 'bulk' | 'incrementing' | 'timestamp' | 'timestamp+incrementing'> &
-      Record<'on.gap', 'warn' | 'fail'> &
+      Record<'accepted.gaps', readonly string[]> &
       Record<'decimal.handling.mode', ValueRules['decimals']> &
       Record<'numeric.mapping', ValueRules['numerics']> &
       Record<'timestamp.granularity', ValueRules['granularity']>
@@ -130,12 +130,7 @@ export const SOURCE_FIELDS: SourceFields = {
     doc: 'Whether a row with null in a column of the mode fails the task. Otherwise it is left out with a warning.',
     default: true,
   }),
-  'on.gap': {
-    ...ON_GAP,
-    lenient: true,
-    default: 'fail',
-    doc: 'What the task does when it finds unread rows behind its offset.',
-  },
+  'accepted.gaps': ACCEPTED_GAPS,
   'topic.prefix': field.string({
     doc: 'The topic is this text and the name of the table. With `query` it is the whole name.',
     default: '',

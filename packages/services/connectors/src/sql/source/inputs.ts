@@ -4,6 +4,7 @@ import { crc32 } from 'node:zlib';
 import { compilePattern, type JsonObject } from '@moldau/connect';
 import { columnsOf, unquotedTable } from '../catalog.ts';
 import { type Database, parseTableName, quoteTable, type TableName } from '../database.ts';
+import { OFFSETS_TABLE } from '../sink/offsets.ts';
 import { topicClash, topicName } from '../topic-name.ts';
 import { mappingOf, queryOf, type SourceConfig } from './config.ts';
 import { RowOrder } from './order.ts';
@@ -66,7 +67,7 @@ export async function inputsOf(database: Database, config: SourceConfig): Promis
   const types = config['table.types'].map((type) => type.toUpperCase());
   for (const each of inputs.length === 0 ? listed : []) {
     const name = `${each.table.schema}.${each.table.name}`;
-    if (types.includes(String(each.type)))
+    if (types.includes(String(each.type)) && each.table.name !== OFFSETS_TABLE)
       inputs.push(inputOf(each, { name, topic: each.table.name, number: crc32(name) }));
   }
 

@@ -1,4 +1,4 @@
-import { type JsonObject, stringifyJson, wholeNumber } from '@moldau/connect';
+import { type JsonObject, wholeNumber } from '@moldau/connect';
 import { type Cell, type Dialect, type Statement, withParameters } from '../database.ts';
 
 /** The values of a row in the columns of the mode, to all digits. Only SQLite has a time that is a number. */
@@ -63,7 +63,7 @@ export class RowOrder {
     const time = typeof row[0] === 'bigint' ? wholeNumber(row[0]) : row[0];
     const id = String(row[this.keys.length - 1]);
     if (this.id !== undefined && !isWhole(id)) {
-      throw new Error(`The column ${this.id} has ${stringifyJson(id)}, which is not a whole number.`);
+      throw new Error(`The column ${this.id} has a value that is not a whole number.`);
     }
     return {
       ...(this.time !== undefined && { timestamp: typeof time === 'number' ? time : String(time) }),

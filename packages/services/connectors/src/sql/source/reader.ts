@@ -57,13 +57,15 @@ export class Reader {
       return await database.end('COMMIT');
     }
 
+    this.#audit.passGap();
     const state = await serverStateOf(database);
     this.#position ??= await this.#initial(state);
     const end = this.#end ?? (await this.#horizon.find(this.#position, state));
     let rest: Rows = { columns: [], rows: [] };
     await database.begin('read');
     await this.#audit.run(this.#position, state);
-    if ('waitMs' in end) this.wait = end;
+    if (this.#audit.hasGap) this.wait = { waitMs: 0 };
+    else if ('waitMs' in end) this.wait = end;
     else {
       if (order.id === undefined) yield* this.#readAll(end);
       else rest = await this.#readPage(end);

@@ -21,8 +21,6 @@ export interface ValueRules {
   readonly numerics: (typeof NUMERIC_MAPPINGS)[number];
   readonly granularity: (typeof GRANULARITIES)[number];
   readonly zone: TimeZone;
-  /** Reports a value that becomes null, because its schema has no room for it. */
-  onNull(column: string, cell: Cell): null;
 }
 
 interface Mapping {
@@ -30,6 +28,9 @@ interface Mapping {
   /** Takes a cell that is not null. */
   read(cell: Cell): Value;
 }
+
+const NAN = 'NaN fits only text. Set decimal.handling.mode=string and numeric.mapping=none.';
+const ENDLESS = 'The time is beyond the range of its schema. Set timestamp.granularity=debezium.';
 
 /** The integer types, each with the decimal digits that always fit. */
 const INTEGERS = [
@@ -74,7 +75,7 @@ function mappingOf(column: Column, rules: ValueRules): Mapping {
 function decimalMapping(
   { name, type: { precision, scale } }: Column,
   plain: Mapping,
-  { numerics, onNull }: ValueRules,
+  { numerics }: ValueRules,
 ): Mapping {
   let { schema, read } = plain;
   if (precision !== undefined && numerics !== 'none') {
@@ -86,21 +87,21 @@ function decimalMapping(
       read = (cell) => valueOfCell({ kind: 'int64' }, cell);
     }
   }
-  return { schema, read: (cell) => (cell === 'NaN' && schema.type !== 'string' ? onNull(name, cell) : read(cell)) };
+  return { schema, read: (cell) => (cell === 'NaN' && schema.type !== 'string' ? refuse(name, NAN) : read(cell)) };
 }
 
-function timestampMapping({ name, type }: Column, plain: Mapping, { granularity, zone, onNull }: ValueRules): Mapping {
+function timestampMapping({ name, type }: Column, plain: Mapping, { granularity, zone }: ValueRules): Mapping {
   if (granularity === 'debezium' && type.kind === 'zoned') return plain;
   const mapping = (schema: Schema, write: (instant: bigint) => Value): Mapping => ({
     schema: { ...schema, optional: true },
     read(cell) {
       const value = plain.read(cell);
       if (value === null) return null;
-      if (String(cell).endsWith('infinity')) return granularity === 'debezium' ? value : onNull(name, cell);
+      if (String(cell).endsWith('infinity')) return granularity === 'debezium' ? value : refuse(name, ENDLESS);
       const written = write(
         type.kind === 'zoned' ? parseTimestamp(String(cell)) : zone.instantOf(BigInt(String(value))),
       );
-      return typeof written === 'bigint' && BigInt.asIntN(64, written) !== written ? onNull(name, cell) : written;
+      return typeof written === 'bigint' && BigInt.asIntN(64, written) !== written ? refuse(name, ENDLESS) : written;
     },
   });
   if (granularity === 'debezium') return mapping(plain.schema, wholeNumber);
@@ -115,6 +116,10 @@ function timestampMapping({ name, type }: Column, plain: Mapping, { granularity,
   return mapping({ type: 'string' }, (instant) =>
     formatTimestamp(zone.localOf(instant), { hasTime: true }).replace(/ (\S+)/, (_, time) => `T${time}${zeros}`),
   );
+}
+
+function refuse(column: string, why: string): never {
+  throw new DataError(`Column ${JSON.stringify(column)}: ${why}`);
 }
 
 /** Returns the value of a cell. Throws `DataError` with the name of the column. */

@@ -9,7 +9,7 @@ import {
   type SourceContext,
   stringifyJson,
 } from '@moldau/connect';
-import { reportGap } from '../../services/gap.ts';
+import { stopAtGaps } from '../../services/gap.ts';
 import { serverStateOf } from '../catalog.ts';
 import { openDatabase, zoneOf } from '../connection.ts';
 import { type Database, inTransaction } from '../database.ts';
@@ -169,14 +169,8 @@ function rulesOf(context: Context, { label, table }: Input, zone: TimeZone, tabl
     decimals: config['decimal.handling.mode'],
     numerics: numerics === 'none' && config['numeric.precision.mapping'] ? 'precision_only' : numerics,
     granularity: config['timestamp.granularity'],
-    reportGap: (what) => reportGap(context, what),
+    stopAt: (gap) => stopAtGaps(context, [gap]),
     warn: (key, text) => context.warn(`${key} ${label}`, text),
-    onNull(column, cell) {
-      const place = `The column ${JSON.stringify(column)} of the ${label}`;
-      const what = cell === 'NaN' ? 'NaN' : 'a time beyond the range of its schema';
-      context.warn(place, `${place} has ${what}. The record has null there.`);
-      return null;
-    },
   };
 }
 

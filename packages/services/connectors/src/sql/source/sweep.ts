@@ -56,6 +56,13 @@ export class Sweep {
     this.#filter ??= this.#newFilter();
   }
 
+  /** Takes the rows that the next round finds as read. */
+  reset(): void {
+    this.#tally = undefined;
+    this.#filter = undefined;
+    this.#round = undefined;
+  }
+
   /** Takes note that the source has read `count` rows with the position of this one. */
   add(row: readonly Cell[], count: number): void {
     const hash = this.#hashOf(row);

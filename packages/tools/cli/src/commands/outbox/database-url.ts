@@ -47,7 +47,7 @@ export async function databaseSettings(
     'database.port': url.port || '5432',
     'database.user': percentDecoded(url.username),
     'database.password': percentDecoded(url.password) || (env['PGPASSWORD'] ?? ''),
-    'database.sslmode': env['PGSSLMODE'] || 'prefer',
+    ...(env['PGSSLMODE'] && { 'database.sslmode': env['PGSSLMODE'] }),
     'database.dbname': percentDecoded(url.pathname.slice(1)),
   };
   const unused: string[] = [];
