@@ -33,7 +33,7 @@ describe('console', () => {
     await row.waitFor();
     expect(await page.locator('.stats .stat-value').allTextContents()).toEqual(['0', '2', '0', '3', 'None', '1']);
     await expectUsable(page, 'queue');
-    expect(await row.getByRole('rowheader').textContent()).toBe('@1:0');
+    expect(await row.getByRole('rowheader').textContent()).toMatch(/^@1:0:[0-9a-f]+$/);
     await page.setViewportSize(PHONE);
     for (const each of [row, page.getByRole('row', { name: 'dee@example.org' })]) {
       const value = present((await each.locator('.mono .name').boundingBox()) ?? undefined, 'the value');

@@ -22,7 +22,7 @@ interface Delivery extends Destination {
 }
 
 /** Those that get letters besides the group that has failed. */
-export interface OtherReaders {
+interface OtherReaders {
   readonly consumerGroups: string[];
   readonly queues: string[];
 }
