@@ -201,14 +201,19 @@ describe('forks', () => {
       ),
     );
     const { topicId } = await world.fork({ source: 'many' });
+    // A refill soon brings the others to 0 too, so note where each starts when it begins to serve.
+    const starts = new Map<number, number>();
+    await world.until(() => {
+      for (let partition = 0; partition < 120; partition++) {
+        const replica = world.replica(1, topicId, partition);
+        if (replica?.serves && !starts.has(partition)) starts.set(partition, replica.startOffset);
+      }
+      return starts.size === 40;
+    });
     expect(await world.pairs('f')).toHaveLength(120);
-    const starts = Array.from(
-      { length: 120 },
-      (_, partition) => world.broker(1).replica(topicId, partition)?.log.startOffset ?? [],
-    ).flat();
     // Each has a record and the reset. The limit is 16 of those that recover together, and the broker has 40, so it
     // applies also if they begin in two steps.
-    expect(new Set(starts)).toEqual(new Set([0, 2]));
+    expect(new Set(starts.values())).toEqual(new Set([0, 2]));
   });
 
   test.for([1, 20])('one by time warns if a wrong timestamp hides %i earlier records', async (count) => {
