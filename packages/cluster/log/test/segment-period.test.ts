@@ -17,7 +17,7 @@ async function opened(config: LogConfig, directBytesMin = SMALL.directBytesMin) 
 }
 
 /** Appends what a leader has appended this long ago. */
-function copied(log: PartitionLog, ageMs: number, batch = batchOf(['x'])): void {
+function copied(log: PartitionLog, ageMs: number, batch: Uint8Array = batchOf(['x'])): void {
   log.setHighWatermark(followed(log, batch, 1, { ageMsMin: ageMs, ageMsMax: ageMs }).endOffset);
 }
 
