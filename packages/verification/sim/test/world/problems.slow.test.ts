@@ -241,7 +241,7 @@ test('problems: a poison job and a queue without workers are found, and a delaye
   expect(await world.diagnose()).toMatchObject(ALL_WELL);
   await world.write('t', 'now');
   await world.run(15_000);
-  expect(await world.told()).toEqual(['queue-aging idle', 'dead-letters-growing failing']);
+  expect(await world.told()).toEqual(['queue-aging idle', 'dead-letters-growing failing', 'jobs-failed failing']);
 });
 
 test('problems: a failed sink is not also a stuck group, and a paused sink or a nightly job is nothing', async () => {
