@@ -14,8 +14,7 @@ const SHOP = `${CLIENT}
 
 export const CLIENT_CONTEXTS: Readonly<Record<string, string>> = {
   'reference/client': SHOP,
-  'reference/workers': SHOP,
-  'reference/jobs': `${CLIENT}
+  'reference/jobs': `${SHOP}
     import { defineQueue, defineTopic } from '@moldau/client';`,
   'reference/testing': `
     declare const cluster: import('@moldau/testing').Cluster;`,

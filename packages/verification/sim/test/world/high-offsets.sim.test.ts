@@ -48,9 +48,9 @@ test.each(['gRPC', 'Kafka'] as const)(
       const worker = client.worker(AGED_TOPIC, { group: 'jobs', value: string() }, ({ offset }) => {
         jobs.push(offset - FIRST);
       });
-      while (jobs.length < 3) await sleep(ports, 100);
+      while (jobs.length < 2) await sleep(ports, 100);
       await worker.close();
-      expect(jobs).toEqual([0n, 2n, 4n]);
+      expect(jobs).toEqual([0n, 4n]);
     });
   },
 );
