@@ -108,7 +108,10 @@ export class Operator {
   }
 
   async #createAcls(): Promise<void> {
-    const acls = [...aclsOf(LOGINS.few, NAME_PREFIX), ...aclsOf(LOGINS.witness, WITNESS_PREFIX)];
+    const acls = [
+      ...aclsOf(LOGINS.few, NAME_PREFIX),
+      ...[WITNESS_PREFIX, `dlq.${WITNESS_PREFIX}`].flatMap((prefix) => aclsOf(LOGINS.witness, prefix)),
+    ];
     await this.#call(ControllerService.createAcls, { acls });
   }
 

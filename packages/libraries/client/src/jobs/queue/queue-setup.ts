@@ -308,7 +308,7 @@ export async function explained<T>(
     if (!(cause instanceof MoldauError) || signal.aborted) throw cause;
     const { code, retriable } = cause;
     const advice = code.endsWith('_AUTHORIZATION_FAILED')
-      ? ` (a login that may alter the configs of topic ${topic} and group ${name} sets it up once; moldau acl create with --work ${name} or --send ${name} then grants all that its programs need)`
+      ? ` (a login that may alter the configs of topic ${topic} and group ${name}, and create and write its dead-letter topic, sets it up once; moldau acl create with --work ${name} or --send ${name} then grants all that its programs need)`
       : '';
     throw new MoldauError(code, `queue ${name} cannot be set up: ${cause.message}${advice}`, {
       cause,

@@ -1,5 +1,6 @@
 import { assert, utf8Decode } from '@moldau/base';
 import { type Client, type Message, string } from '@moldau/client';
+import { JOB_FIRST_ID } from '@moldau/records';
 import type { DeadLetter, GroupAudit, RecordContent, WorkerAudit } from '../../ghost/loop-history.ts';
 import { shareStarts } from '../../world/group-share-replay.ts';
 import { partitionsOfTopic } from '../../world/topic-partitions.ts';
@@ -85,7 +86,7 @@ function leaderChangesSince(world: World, { partition, offset }: Message<string,
 }
 
 function contentOf({ key, value, headers }: Message<string, string>): RecordContent {
-  const own = headers.filter(({ name }) => !name.startsWith(ORIGIN));
+  const own = headers.filter(({ name }) => !name.startsWith(ORIGIN) && name !== JOB_FIRST_ID);
   return { key, value, headers: own.map((header) => `${header.name}=${header.value && utf8Decode(header.value)}`) };
 }
 
