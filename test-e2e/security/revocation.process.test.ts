@@ -71,7 +71,7 @@ test('revocation: a cluster file deletes, after asking, only the users that it h
   const config = path.join(cluster.directory, 'users/admin/client.properties');
   const apply = (name: string, users: readonly object[], ...flags: string[]) => {
     const file = path.join(cluster.directory, name);
-    writeFileSync(file, JSON.stringify(users.length === 0 ? {} : { users }));
+    writeFileSync(file, JSON.stringify(users.length === 0 ? { name: 'shop' } : { users }));
     return moldau(
       ['--command-config', config, '-b', cluster.local.bootstrap.join(), 'cluster', 'apply', file, ...flags],
       { env: { PASSWORD: password } },
@@ -93,6 +93,11 @@ test('revocation: a cluster file deletes, after asking, only the users that it h
   expect(await apply('shop.json', [user('ann')], '--yes')).toMatchObject({ code: 0 });
   expect([await names(), ends]).toEqual([['ann', 'common', 'manual', 'other'], []]);
   expect(await root.admin().describeAcls({ principal: 'User:bob' })).toEqual([]);
+
+  // Another team's file can have the same file name.
+  const refusal = { code: 2, err: expect.stringContaining('a name of its own') };
+  expect(await apply('shop.json', [user('stranger')], '--yes')).toMatchObject(refusal);
+  expect(await names()).toEqual(['ann', 'common', 'manual', 'other']);
 
   await apply('shop.json', [], '--yes');
   expect(await names()).toEqual(['common', 'manual', 'other']);

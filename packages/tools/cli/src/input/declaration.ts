@@ -34,6 +34,8 @@ export type Config = Readonly<Record<string, string>>;
 export interface Declaration {
   /** The cluster remembers under this name which users are the file's. Default: that of the file, without its ending. */
   readonly name: string;
+  /** Whether the file states its name. */
+  readonly isNamed: boolean;
   readonly config: Config;
   readonly topics: readonly DeclaredTopic[];
   readonly queues: readonly DeclaredQueue[];
@@ -187,6 +189,7 @@ export function readDeclaration(
   const declaration = {
     ...given,
     name: given.name ?? path.parse(file).name,
+    isNamed: given.name !== undefined,
     queues: given.queues.map(queueOf),
     users: given.users.map(userOf),
     teams: given.teams.map(teamOf),

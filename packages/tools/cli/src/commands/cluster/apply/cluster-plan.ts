@@ -86,9 +86,18 @@ function passwordChanges({ name: file, users }: Declaration, { ownUsers }: Curre
   });
 }
 
-/** @throws CliError if a team has one of them: the next run would give the name its rights again */
-function removedUsers({ users, teams }: Declaration, { ownUsers }: CurrentState): string[] {
+/**
+ * @throws CliError if they may be those of another file with the same file name; or if a team has one of them, because the
+ * next run would give the name its rights again
+ */
+function removedUsers({ name: file, isNamed, users, teams }: Declaration, { ownUsers }: CurrentState): string[] {
   const removed = ownUsers.filter((own) => !users.some(({ name }) => name === own));
+  if (!isNamed && removed.length > 0 && removed.length === ownUsers.length) {
+    throw usageError(
+      `a file called ${file} has created users, such as ${removed[0]}, and this one has none of them: nothing was changed`,
+      `if that was another file, give this one a name of its own in the field "name"; to delete those users, set that field to "${file}"`,
+    );
+  }
   const member = teams.flatMap(({ members }) => members ?? []).find(({ user }) => removed.includes(user));
   if (member === undefined) return removed;
   throw usageError(
