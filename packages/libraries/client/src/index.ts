@@ -75,7 +75,7 @@ export type {
   ReadUntil,
 } from './core/consumer/consumer-options.ts';
 export type { FetchedRange, HistoryCheck } from './core/consumer/fetch/history-check.ts';
-export type { OffsetReset, StartFrom } from './core/consumer/fetch/start-position.ts';
+export type { OffsetReset, OnOffsetOutOfRange, StartFrom } from './core/consumer/fetch/start-position.ts';
 export type { AssignorName, PartitionCounts } from './core/consumer/group/assignor.ts';
 export type { CustomAssignor, MemberShare, ReceivedShare, Subscriber } from './core/consumer/group/custom-assignor.ts';
 export type {
