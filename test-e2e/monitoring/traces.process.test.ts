@@ -96,7 +96,7 @@ test('channels: subscribers that come after the client get each operation, and m
   await producer.send(topic, { value: 'after', headers: { own: '1' } });
   const consumer = member(client);
   expect(headersOf(await first(consumer))).toEqual([]);
-  await consumer.commit();
+  await consumer.commit([{ topic, partition: 0, offset: 1n }]);
   const done = new AbortController();
   const headers: string[] = [];
   await consumer.run(

@@ -10,7 +10,7 @@ import {
 import { expect, test } from 'vitest';
 import { type Consumer, string } from '../../../src/index.ts';
 import { describeBothWays, FakeCluster } from '../../support/fake-cluster.ts';
-import { codeOf } from '../../support/outcomes.ts';
+import { codeOf, valuesOf } from '../../support/outcomes.ts';
 
 const CODECS: readonly Codec[] = ['gzip', 'snappy', 'lz4', 'zstd'];
 
@@ -57,12 +57,6 @@ function consumerOf(cluster: FakeCluster, onBadRecord: 'fail' | 'skip' = 'fail')
   return cluster.client().client.consumer(options);
 }
 
-async function values(consumer: Consumer<Uint8Array, string>, count: number): Promise<(string | null)[]> {
-  const taken: (string | null)[] = [];
-  for await (const { value } of consumer) if (taken.push(value) === count) break;
-  return taken;
-}
-
 function numbered(name: string, count: number): string[] {
   return Array.from({ length: count }, (_, index) => `${name} ${index}`);
 }
@@ -80,14 +74,14 @@ describeBothWays('compressed batches', () => {
     }
     const all = rounds.flatMap(({ plain, packed }) => [...plain, ...packed]);
     const consumer = consumerOf(cluster);
-    expect(await cluster.settle(values(consumer, all.length))).toEqual(all);
+    expect(await cluster.settle(valuesOf(consumer, all.length))).toEqual(all);
     expect(consumer.position('t', 0)).toBe(BigInt(all.length));
   });
 
   test('a new one wakes a waiting loop', async () => {
     const cluster = newCluster();
     const batch = await compressed(cluster, 'zstd', ['late']);
-    const next = values(consumerOf(cluster), 1);
+    const next = valuesOf(consumerOf(cluster), 1);
     cluster.scheduler.after(500, () => {
       append(cluster, batch);
       cluster.pushAll();
@@ -101,7 +95,7 @@ describeBothWays('compressed batches', () => {
     const consumer = consumerOf(cluster);
     await cluster.settle(consumer.start());
     consumer.seek('t', 0, 7n);
-    expect(await cluster.settle(values(consumer, 3))).toEqual(['packed 7', 'packed 8', 'packed 9']);
+    expect(await cluster.settle(valuesOf(consumer, 3))).toEqual(['packed 7', 'packed 8', 'packed 9']);
   });
 
   test('several partitions are decompressed at the same time', async () => {
@@ -109,7 +103,7 @@ describeBothWays('compressed batches', () => {
     for (const [partition, codec] of CODECS.entries()) {
       append(cluster, await compressed(cluster, codec, numbered(codec, 20)), partition);
     }
-    const taken = await cluster.settle(values(consumerOf(cluster), 80));
+    const taken = await cluster.settle(valuesOf(consumerOf(cluster), 80));
     for (const codec of CODECS) {
       expect(taken.filter((value) => value?.startsWith(codec))).toEqual(numbered(codec, 20));
     }
@@ -127,12 +121,12 @@ describeBothWays('compressed batches', () => {
     append(cluster, damage(await compressed(cluster, 'gzip', numbered('packed', 50))));
     append(cluster, batchOf(['behind']));
     const consumer = consumerOf(cluster);
-    expect(await cluster.settle(values(consumer, 1))).toEqual(['before']);
-    expect(await cluster.settle(codeOf(values(consumer, 1)))).toBe('CORRUPT_MESSAGE');
-    expect(await cluster.settle(codeOf(values(consumer, 1)))).toBe('CORRUPT_MESSAGE');
+    expect(await cluster.settle(valuesOf(consumer, 1))).toEqual(['before']);
+    expect(await cluster.settle(codeOf(valuesOf(consumer, 1)))).toBe('CORRUPT_MESSAGE');
+    expect(await cluster.settle(codeOf(valuesOf(consumer, 1)))).toBe('CORRUPT_MESSAGE');
     consumer.seek('t', 0, 51n);
-    expect(await cluster.settle(values(consumer, 1))).toEqual(['behind']);
-    expect(await cluster.settle(values(consumerOf(cluster, 'skip'), 2))).toEqual(['before', 'behind']);
+    expect(await cluster.settle(valuesOf(consumer, 1))).toEqual(['behind']);
+    expect(await cluster.settle(valuesOf(consumerOf(cluster, 'skip'), 2))).toEqual(['before', 'behind']);
   });
 
   test.each(['gzip', 'zstd'] as const)(
@@ -141,8 +135,8 @@ describeBothWays('compressed batches', () => {
       const cluster = newCluster();
       append(cluster, await bomb(cluster, codec));
       append(cluster, batchOf(['behind']));
-      expect(await cluster.settle(codeOf(values(consumerOf(cluster), 1)))).toBe('CORRUPT_MESSAGE');
-      expect(await cluster.settle(values(consumerOf(cluster, 'skip'), 1))).toEqual(['behind']);
+      expect(await cluster.settle(codeOf(valuesOf(consumerOf(cluster), 1)))).toBe('CORRUPT_MESSAGE');
+      expect(await cluster.settle(valuesOf(consumerOf(cluster, 'skip'), 1))).toEqual(['behind']);
     },
   );
 });
