@@ -20,5 +20,5 @@ export const LEVELS: ReadonlyMap<number, string> = new Map([
     'undelete with the offsets of groups, second copies of indexes in the bucket, detection of copied disks, and units of shards',
   ],
   [18, 'replicas and mirrors that were away notice missed deletions and aborts; first upgrade copiers and gateways'],
-  [19, 'the formats of the next release'],
+  [19, 'encrypted passwords of connectors, and users that belong to a cluster file; first upgrade Connect workers'],
 ]);

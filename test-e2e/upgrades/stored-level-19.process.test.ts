@@ -1,0 +1,52 @@
+/**
+ * The sample is the directory of a node with both roles. The cluster file `shop.json` has created the user `ann`, and a
+ * command the user `bob`. A Connect worker has stored the stopped connector below, and has encrypted its token.
+ */
+import { mkdirSync, writeFileSync } from 'node:fs';
+import path from 'node:path';
+import { startWorker } from '@moldau/connect';
+import { CONNECTORS_ENTRY_FILE } from '@moldau/connectors';
+import { freePort } from '@moldau/harness';
+import { expect, onTestFinished, test } from 'vitest';
+import { moldau } from '../support/command.ts';
+import { step } from '../support/installed.ts';
+import { combined, LoneNodes } from '../support/lone-nodes.ts';
+
+const ARCHIVE = path.join(import.meta.dirname, 'samples/level-19/node.tar.gz');
+const CONNECTOR = {
+  name: 'hook',
+  'connector.class': 'HttpSink',
+  topics: 'orders',
+  'http.url': 'http://127.0.0.1:1/orders',
+  'http.token': 'the-public-token-of-the-stored-sample',
+};
+
+test('stored node: a directory of level 19 opens with the owners of its users, and its encrypted passwords', async () => {
+  const nodes = new LoneNodes();
+  onTestFinished(() => nodes.close());
+  const directory = path.join(nodes.root, 'stored');
+  mkdirSync(directory);
+  await step('tar', ['-x', '-z', '-f', ARCHIVE, '-C', directory]);
+  const { grpc } = await nodes.untilReady('stored', nodes.start('stored', combined(await freePort(), directory)));
+
+  const file = path.join(nodes.root, 'shop.json');
+  writeFileSync(file, JSON.stringify({ name: 'shop' }));
+  expect(await moldau(['-b', grpc, 'cluster', 'apply', file, '--yes'])).toMatchObject({ code: 0 });
+  const users = (await moldau(['-b', grpc, 'user', 'list'])).out;
+  expect([users.includes('ann'), users.includes('bob')]).toEqual([false, true]);
+
+  const worker = await startWorker({
+    client: { bootstrap: [grpc] },
+    listen: '127.0.0.1:0',
+    logLevel: 'error',
+    plugins: [CONNECTORS_ENTRY_FILE],
+    secretKeys: ['the-public-key-of-the-stored-sample'],
+  });
+  onTestFinished(() => worker.close());
+  const validated = await fetch(`${worker.url}/connector-plugins/HttpSink/config/validate`, {
+    method: 'PUT',
+    headers: { 'content-type': 'application/json' },
+    body: JSON.stringify(CONNECTOR),
+  });
+  expect(await validated.json()).toMatchObject({ unchanged_secrets: ['http.token'] });
+});
