@@ -42,7 +42,7 @@ test('connect worker: tasks use its TLS and OAuth login, and the ACLs of the gui
   });
 
   await admin.admin().createAcls([{ principal: 'User:ops', operation: 'all', ...ON_CLUSTER }]);
-  rig.authorization = `Bearer ${await provider.token('ops')}`;
+  rig.authorization = `Bearer ${provider.token('ops')}`;
   await rig.put('in', { 'connector.class': 'Numbers', topic: 'numbers', 'topic.creation.default.partitions': 1 });
   await rig.offsets('in', { next: 10 });
   await rig.put('out', { 'connector.class': 'Collect', topics: 'numbers', 'offset.flush.interval.ms': 20 });

@@ -33,8 +33,11 @@ async function prepared(): Promise<AbsenceWorld> {
 
 /** Returns the key that a new member of the group gets first. */
 function restarted(world: AbsenceWorld, options: { readonly onOffsetOutOfRange?: 'earliest' } = {}) {
-  const consumer = world.user.consumer({ ...MEMBER, ...options });
-  return world.settle(nextKey(consumer).finally(() => consumer.close()));
+  const read = async () => {
+    await using consumer = world.user.consumer({ ...MEMBER, ...options });
+    return await nextKey(consumer);
+  };
+  return world.settle(read());
 }
 
 test('missed deletions: a group that was away fails, until it reads from the start or asks to skip', async () => {
