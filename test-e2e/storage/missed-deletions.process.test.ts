@@ -20,6 +20,7 @@ import {
 import { startCluster } from '../../packages/libraries/testing/src/index.ts';
 import { ConfigStore } from '../../packages/services/connect/src/storage/config-store.ts';
 import { OffsetStore } from '../../packages/services/connect/src/storage/offset-store.ts';
+import { StoredSecrets } from '../../packages/services/connect/src/storage/stored-secrets.ts';
 import { LinkStore } from '../../packages/services/mirror/src/link/link-store.ts';
 import { encodeChange } from '../../packages/services/registry/src/store/record-format.ts';
 import { TopicReader } from '../../packages/services/registry/src/store/topic-reader.ts';
@@ -232,7 +233,8 @@ describe.each(sampled(WAYS, 1, { isCostly: true }))('missed deletions in %s', (_
 
   test('Connect does not take a connector that it reads again for an obsolete one', async () => {
     const { name, reader, logger, put, whileAway, countOf } = await scene('configs');
-    const open = (): ConfigStore => new ConfigStore({ client: reader, topic: name, logger }, () => undefined);
+    const secrets = new StoredSecrets({ client: reader, hasLevels: true, secretKeys: [], secretsIn: () => [] });
+    const open = (): ConfigStore => new ConfigStore({ client: reader, topic: name, logger }, secrets, () => undefined);
     const [store, later] = [open(), open()];
     const following = [store.log.follow()];
     const add = (connector: string) => store.update(connector, (old) => ({ ...old, revision: 1, state: 'RUNNING' }));
