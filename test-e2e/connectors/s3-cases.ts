@@ -495,6 +495,20 @@ describe.skipIf((python.missing ?? seaweed.missing) !== undefined)('with Seaweed
     expect(other.status.warnings).toEqual([expect.stringMatching(/another partitioner.*twice/)]);
   });
 
+  test('S3SinkConnector: errors and warnings name no folder, which has the values of fields', async () => {
+    const byField = { ...BY_FIELD, 'flush.size': '1' };
+    const record = { topic: 't', value: { k: 'secret' }, timestamp: 1 };
+    await using first = confluent(byField);
+    await first.put([record]);
+    await using again = confluent(byField);
+    await using other = confluent();
+    await other.put([record]);
+    expect([await failureOf(again.put([{ ...record, timestamp: 2 }])), ...other.status.warnings]).toEqual([
+      expect.stringContaining('The object t+0+0000000000 has other records'),
+      expect.stringContaining('The object t+0+0000000000.json is of another partitioner'),
+    ]);
+  });
+
   test('S3Sink: an old object that it may not read does not stop it', async () => {
     await driver({ 'flush.size': '1' }).put(numbers(0, 1));
     using store = await otherStore(({ method }) => (method === 'HEAD' ? [403, 'AccessDenied'] : undefined));

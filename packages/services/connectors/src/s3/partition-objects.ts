@@ -12,7 +12,7 @@
 
 import type { RecordEpoch, SinkRecord } from '@moldau/connect';
 import type { ObjectContent } from './object-format.ts';
-import type { Store } from './store.ts';
+import { type Store, shownName } from './store.ts';
 
 const OFFSET_DIGITS = 10;
 const END_OFFSET = 'end-offset';
@@ -139,7 +139,7 @@ export class PartitionObjects {
     if (offset >= BigInt(end)) return undefined;
     if (hasOtherPartitioner(metadata, this.#partitioner)) {
       throw new Error(
-        `The object ${last.name} is of another partitioner or time zone, and may lack the record at offset ${offset}. Restore those settings, or change topics.dir.`,
+        `The object ${shownName(last.name)} is of another partitioner or time zone, and may lack the record at offset ${offset}. Restore those settings, or change topics.dir.`,
       );
     }
     const maxTimestamp = Number(metadata[MAX_TIMESTAMP] ?? Number.POSITIVE_INFINITY);
@@ -170,7 +170,9 @@ export class PartitionObjects {
   #taken(start: bigint): Error {
     const why =
       'has other records than the topic, which may have been created again or restored, or have lost records in an unclean election';
-    return new Error(`The object ${this.#prefix}${digitsOf(start)} ${why}. Move the objects, or change topics.dir.`);
+    return new Error(
+      `The object ${shownName(this.#prefix + digitsOf(start))} ${why}. Move the objects, or change topics.dir.`,
+    );
   }
 }
 

@@ -5,7 +5,7 @@ import { orRejected } from '../services/payload.ts';
 import type { ObjectFormat, Row } from './object-format.ts';
 import { extendSpan, hasOtherPartitioner, PartitionObjects, type Span } from './partition-objects.ts';
 import type { Place } from './partitioner.ts';
-import type { Store } from './store.ts';
+import { type Store, shownName } from './store.ts';
 import type { StoreConfig } from './store-settings.ts';
 
 /** What a waiting record takes in memory besides its data. */
@@ -115,7 +115,10 @@ export class S3Task<T> implements SinkTask {
       const { done, value: name } = await this.#store.names({ prefix: this.#pathOf(topic) }).next();
       if (done || !hasOtherPartitioner(await this.#store.metadata(name), this.#rules.partitioner)) return;
       const effect = 'Records that are read again can be stored twice. Change topics.dir, or move the old objects.';
-      this.#context.warn('partitioner', `The object ${name} is of another partitioner or time zone. ${effect}`);
+      this.#context.warn(
+        'partitioner',
+        `The object ${shownName(name)} is of another partitioner or time zone. ${effect}`,
+      );
     } catch (error) {
       // That object may have another owner or key, and no upload depends on it.
       this.#context.logger.warn('s3_sink.partitioner_not_checked', { topic, reason: String(error) });

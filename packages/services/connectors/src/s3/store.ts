@@ -30,7 +30,8 @@ export class Store {
   /** Creates an object, unless its name exists. */
   async create(object: NewObject): Promise<void> {
     const ifAbsent = this.#condition !== 'absent';
-    if (!ifAbsent && (await this.hasNames(object.name))) throw new RetriableError(`${object.name} exists. ${TAKEN}`);
+    if (!ifAbsent && (await this.hasNames(object.name)))
+      throw new RetriableError(`The object ${shownName(object.name)} exists. ${TAKEN}`);
     try {
       await this.#bucket.put(object, { ifAbsent });
     } catch (error) {
@@ -51,7 +52,9 @@ export class Store {
     return this.#bucket.metadata(name).catch((error: unknown) => {
       // The response to HEAD has no code. The object or the token may have expired since the listing.
       if (error instanceof S3Error && (error.status === 400 || error.status === 404))
-        throw new RetriableError(`${error.message} If that lasts, check whether ${name} needs s3.sse.customer.key.`);
+        throw new RetriableError(
+          `${error.message} If that lasts, check whether ${shownName(name)} needs s3.sse.customer.key.`,
+        );
       throw this.#failureOf(error);
     });
   }
@@ -84,6 +87,11 @@ export class Store {
     if (!isTransient) return new Error(`${message} ${adviceFor(status)}`);
     return new RetriableError(status === undefined ? `${message} ${adviceFor(status)}` : message);
   }
+}
+
+/** Returns the name of an object for a message. It has no folders, because those may be made of the values of fields. */
+export function shownName(name: string): string {
+  return name.slice(name.lastIndexOf('/') + 1);
 }
 
 function adviceFor(status: number | undefined): string {
