@@ -47,15 +47,17 @@ export function sqlSinkCases(product: Product, fixture: () => SqlFixture): void 
     await expect(sink(KEYED).put(numbered('keyless', [1]))).rejects.toThrow(/unique/i);
   });
 
-  test('SqlSink: an upsert may lack a required column of its row, and an update inserts nothing', async () => {
+  test('SqlSink: an upsert may lack a required column of its row, and an update without a row is rejected', async () => {
     await sql('CREATE TABLE parts (id INT PRIMARY KEY, a INT NOT NULL, b INT)');
     await using task = sink({ ...KEYED, 'errors.tolerance': 'all' });
     await task.put(keyed('parts', [1, { a: 1 }], [1, { b: 2 }], [1, { b: 2 }], [2, { b: 3 }]));
     expect(task.rejected.map(({ record }) => record.key)).toEqual([2]);
-    await using updating = sink({ ...KEYED, 'insert.mode': 'update' });
-    await updating.put(keyed('parts', [1, { a: 5 }], [3, { a: 6 }]));
+    await using updating = sink({ ...KEYED, 'insert.mode': 'update', 'errors.tolerance': 'all' });
+    await updating.put(keyed('parts', [1, { a: 5 }], [3, { a: 6 }], [1, { a: 5 }]));
     expect(await text('SELECT * FROM parts')).toEqual(['1|5|2']);
-    expect(updating.status.warnings.join()).toMatch(/no row to update/);
+    expect(updating.rejected.map(({ record }) => record.key)).toEqual([3]);
+    await using strict = sink({ ...KEYED, 'insert.mode': 'update' });
+    await expect(strict.put(keyed('parts', [4, { a: 6 }]))).rejects.toThrow(/"parts" has no row to update/);
   });
 
   test('SqlSink: a number keeps its digits, or is refused by the name of the column that would round it', async () => {

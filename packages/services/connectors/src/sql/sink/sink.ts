@@ -42,7 +42,7 @@ const CONFIG = {
     default: TOPIC,
   }),
   'insert.mode': field.choice(['insert', 'upsert', 'update'], {
-    doc: '`upsert` updates the row if its key exists. `update` never inserts, and warns of a record without a row.',
+    doc: '`upsert` updates the row if its key exists. `update` never inserts, so a record without a row is a bad record.',
     default: 'insert',
     importance: 'high',
   }),
@@ -252,10 +252,7 @@ class SqlSinkTask implements SinkTask {
     let rejection: DataError | undefined;
     await database.query({ sql: 'SAVEPOINT attempt' });
     try {
-      for (const { table } of await writeChanges(database, rows)) {
-        const text = `Some records found no row to update in ${JSON.stringify(table.name)}. insert.mode=upsert would add them.`;
-        this.#context.warn(text, text);
-      }
+      await writeChanges(database, rows);
     } catch (error) {
       if (!(error instanceof DataError)) throw error;
       rejection = error;

@@ -1,6 +1,6 @@
 /** Writes rows as few statements, in their order. */
 
-import { stringifyJson } from '@moldau/connect';
+import { DataError, stringifyJson } from '@moldau/connect';
 import {
   bytesOf,
   type Cell,
@@ -31,10 +31,9 @@ export interface Change {
 
 type Run = [Change, ...Change[]];
 
-/** Writes each change. Returns the updates that found no row. */
-export async function writeChanges(database: Database, changes: readonly Change[]): Promise<Change[]> {
+/** Writes each change. Throws `DataError` at an update that finds no row. */
+export async function writeChanges(database: Database, changes: readonly Change[]): Promise<void> {
   const { dialect } = database;
-  const unmatched: Change[] = [];
   for (const run of runsOf(dialect, changes)) {
     const { action } = run[0];
     if (action === 'delete') await database.query(deleteOf(dialect, run));
@@ -42,12 +41,15 @@ export async function writeChanges(database: Database, changes: readonly Change[
     else {
       for (const change of run) {
         if ((await database.query(updateOf(dialect, change))).matchCount !== 0) continue;
-        if (action === 'patch') await database.query(insertOf(dialect, [change]));
-        else unmatched.push(change);
+        if (action === 'update') {
+          throw new DataError(
+            `The table ${JSON.stringify(change.table.name)} has no row to update with this key. insert.mode=upsert would add it.`,
+          );
+        }
+        await database.query(insertOf(dialect, [change]));
       }
     }
   }
-  return unmatched;
 }
 
 /**
