@@ -86,7 +86,7 @@ export function sqlSourceCases(product: Product, fixture: () => SqlFixture): voi
       await expect(running.read(1, AUDIT_MS)).rejects.toThrow(/rows behind the offset/);
     });
 
-    test('SqlSource: it warns of a table that is refilled under its old ids, but not of one updated row', async () => {
+    test('SqlSource: it reports a table that is refilled under its old ids, but not one updated row', async () => {
       const parts =
         product === 'postgresql' ? 'PARTITION BY LIST (id); CREATE TABLE refilled1 PARTITION OF refilled DEFAULT' : '';
       const fill = (n: number, end: number): string =>
@@ -113,11 +113,16 @@ export function sqlSourceCases(product: Product, fixture: () => SqlFixture): voi
       expect(
         await reportsAfter('UPDATE refilled SET n = 1 WHERE id = 2', 'INSERT INTO refilled VALUES (3, 0)'),
       ).toEqual(['', '', '']);
-      for (const report of await reportsAfter(
-        `${product === 'sqlite' ? 'DELETE FROM' : 'TRUNCATE'} refilled`,
-        fill(7, 5),
-      ))
-        expect(report).toMatch(/was (replaced or )?refilled/);
+      const reports = await reportsAfter(`${product === 'sqlite' ? 'DELETE FROM' : 'TRUNCATE'} refilled`, fill(7, 5));
+      for (const report of reports) expect(report).toMatch(/was (replaced or )?refilled/);
+      if (product !== 'postgresql') return;
+      expect(reports[0]).toContain('accepted.gaps');
+      await using updated = from('refilled', BY_ID);
+      await updated.read(4);
+      await sql(
+        'CREATE TABLE refilled2 PARTITION OF refilled FOR VALUES IN (9); UPDATE refilled SET n = 8; INSERT INTO refilled VALUES (9, 0)',
+      );
+      expect(ids(await updated.read(1))).toEqual([9]);
     });
 
     test.each([BY_ID, BY_TIME, BY_BOTH])(

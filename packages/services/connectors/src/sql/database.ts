@@ -58,6 +58,8 @@ export interface Dialect {
   tables(patterns: { readonly catalog: string; readonly schema: string }): Statement;
   /** Selects something that changes when a table is created again. */
   storage(table: TableName): Statement;
+  /** Selects something that changes when the partitions of a table are truncated, if `storage` does not. */
+  partitionStorage?(table: TableName): Statement;
   /** Selects the fields of `ServerState`. */
   readonly state: string;
   /** Selects id and name of the other open transactions, and whether each writes to what this transaction has read. */

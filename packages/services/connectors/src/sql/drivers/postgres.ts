@@ -110,6 +110,11 @@ export const POSTGRES: Dialect = {
     sql: 'SELECT oid, relfilenode FROM pg_class WHERE oid = to_regclass($1)',
     parameters: [quoteTable(POSTGRES, table)],
   }),
+  // A new partition does not change the oldest file.
+  partitionStorage: (table) => ({
+    sql: 'SELECT min(relfilenode) FROM pg_partition_tree(to_regclass($1)) JOIN pg_class ON oid = relid WHERE isleaf',
+    parameters: [quoteTable(POSTGRES, table)],
+  }),
   state: STATE,
   openTransactions,
   showsUncommitted: false,

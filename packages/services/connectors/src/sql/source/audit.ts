@@ -37,6 +37,8 @@ interface Facts {
   witness?: Witness | undefined;
   /** The first and the last row at the last audit. They tell a refill that leaves `storage` as it is. */
   ends?: readonly Witness[] | undefined;
+  /** Changes when the partitions are truncated, but also when the oldest one is dropped. `ends` tell these two apart. */
+  partitions?: string | undefined;
   /** All rows behind the position. */
   tally?: Tally | undefined;
   /** Whether rows without a position were there before any audit. They do not stop a connector that has run with them. */
@@ -109,12 +111,13 @@ export class Audit {
     const isRebuilt = storage !== this.#facts.storage;
     if (startMs < this.#dueMs && !isRebuilt) return;
     await this.#checkNulls();
+    const partitions = await this.#partitions();
     if (position === undefined) this.#sweep.beginEmpty();
     else {
       const isAhead = await this.#checkEnd(position, state);
       // The rows that a replica has yet to get would count as late.
       if (isAhead && state.isReplica) return;
-      if (this.#order.time === undefined) await this.#checkWitnesses(position, isRebuilt);
+      if (this.#order.time === undefined) await this.#checkWitnesses(position, isRebuilt, partitions);
       await this.#checkCount(position);
       const late = await this.#sweep.step(position);
       if (late !== undefined) this.#reportLate(position, late);
@@ -122,6 +125,7 @@ export class Audit {
       if (this.hasGap) this.#sweep.reset();
     }
     this.#facts.storage = storage;
+    this.#facts.partitions = partitions;
     this.#dueMs = startMs + Math.max(this.#rules.pollMs, PAUSE_FACTOR * (performance.now() - startMs));
   }
 
@@ -132,6 +136,12 @@ export class Audit {
     // The lock of this query keeps the table in place until the page is read.
     await this.#database.query(this.#order.rows({}, 0));
     return String((await this.#database.query(this.#database.dialect.storage(table))).rows);
+  }
+
+  async #partitions(): Promise<string | undefined> {
+    const { table } = this.#rules;
+    const statement = table && this.#order.time === undefined && this.#database.dialect.partitionStorage?.(table);
+    return statement ? String((await this.#database.query(statement)).rows) || undefined : undefined;
   }
 
   async #checkNulls(): Promise<void> {
@@ -160,7 +170,7 @@ export class Audit {
     return isAhead;
   }
 
-  async #checkWitnesses(position: Position, isRebuilt: boolean): Promise<void> {
+  async #checkWitnesses(position: Position, isRebuilt: boolean, partitions: string | undefined): Promise<void> {
     const { label, warn } = this.#rules;
     const { witness, ends: [oldest, newest] = [] } = this.#facts;
     const last = await this.#top({ last: position });
@@ -171,14 +181,11 @@ export class Audit {
       ends.push(...rows.map((row) => this.#witnessOf(columns, row)));
     }
     const differ = `up to the offset ${stringifyJson(position)} differ from those that were read. Reset the offsets to read them.`;
-    if (isRebuilt && witness && last && (await this.#stateOf(witness)) !== 'same') {
+    const isFirstChanged = oldest !== undefined && (await this.#stateOf(oldest)) === 'changed';
+    const hasNewFiles = isRebuilt || (isFirstChanged && partitions !== (this.#facts.partitions ?? partitions));
+    if (hasNewFiles && witness && last && (await this.#stateOf(witness)) !== 'same') {
       this.#noteGap(`The ${label} was replaced or refilled: its rows ${differ}`);
-    } else if (
-      oldest &&
-      newest &&
-      (await this.#stateOf(oldest)) === 'changed' &&
-      (await this.#stateOf(newest)) === 'changed'
-    ) {
+    } else if (isFirstChanged && newest && (await this.#stateOf(newest)) === 'changed') {
       // An UPDATE looks the same, and must not stop a mode that leaves updates out.
       warn('refill', `The ${label} was refilled or updated: its first and last rows ${differ}`);
     }
