@@ -8,6 +8,8 @@ export const READ_MS = 30_000;
 export const TABLE = 'CREATE TABLE t (id int PRIMARY KEY, v text)';
 export const PARTITIONED = `${TABLE} PARTITION BY RANGE (id); CREATE TABLE t1 PARTITION OF t FOR VALUES FROM (0) TO (10)`;
 export const ONLY_T: RawConfig = { 'table.include.list': 'public.t' };
+/** Rows may vanish without events. */
+export const KEEPS_ROWS: RawConfig = { 'skipped.operations': 't' };
 /** The publication `p` is the user's. */
 export const OWN: RawConfig = { 'publication.autocreate.mode': 'disabled' };
 

@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { DatabaseServer } from '../../support/databases.ts';
 import { until } from '../../support/until.ts';
-import { Capture, eventOf } from './fixture.ts';
+import { Capture, eventOf, KEEPS_ROWS } from './fixture.ts';
 
 const STEP = fc.record({
   kind: fc.nat(7),
@@ -40,6 +40,7 @@ export function migrationCases(server: () => DatabaseServer, seeds: number): voi
       await sql(`CREATE TABLE t (id int PRIMARY KEY, v int); INSERT INTO t SELECT generate_series(1, 9), 0;
       CREATE TABLE p (LIKE t INCLUDING ALL) PARTITION BY RANGE (id); CREATE TABLE q PARTITION OF p DEFAULT`);
       await using task = new Capture(server(), {
+        ...KEEPS_ROWS,
         'table.include.list': 'public.[tp],public.n\\d+',
         'publication.autocreate.mode': seed % 2 === 0 ? 'all_tables' : 'filtered',
         'max.batch.size': '3',

@@ -1,10 +1,11 @@
 import { expect, test } from 'vitest';
 import { connectTo, type DatabaseServer } from '../../support/databases.ts';
-import { Capture, eventOf, ONLY_T, OWN, PARTITIONED, READ_MS, TABLE } from './fixture.ts';
+import { Capture, eventOf, KEEPS_ROWS, ONLY_T, OWN, PARTITIONED, READ_MS, TABLE } from './fixture.ts';
 
 const ALL = 'CREATE PUBLICATION p FOR ALL TABLES WITH (publish_via_partition_root)';
 const FILLED = 'CREATE TABLE n (LIKE t INCLUDING ALL); INSERT INTO n VALUES (12)';
 const SWAP = `${FILLED}; ALTER TABLE t RENAME TO old; ALTER TABLE n RENAME TO t`;
+const TWO_PARTS = `${PARTITIONED}; CREATE TABLE t2 PARTITION OF t FOR VALUES FROM (10) TO (20); INSERT INTO t VALUES (1), (11)`;
 const RECREATE = `DROP TABLE t; ${TABLE}; INSERT INTO t VALUES (12)`;
 
 /** Every row arrives, or the task says why not. */
@@ -33,7 +34,7 @@ export function tableCases(server: () => DatabaseServer): void {
     ],
   ])('the rows of %s are read', async (_, setup, change) => {
     await sql(setup, 'INSERT INTO t VALUES (1)');
-    await using task = await new Capture(server(), ONLY_T).streaming();
+    await using task = await new Capture(server(), { ...ONLY_T, ...KEEPS_ROWS }).streaming();
     await sql(change);
     await task.delivers('t r 12');
     await task.streaming();
@@ -87,7 +88,7 @@ export function tableCases(server: () => DatabaseServer): void {
     "a table of the user's publication that %s stops the task until it is mended",
     async (_, what, change, message, mend) => {
       await sql(TABLE, `CREATE PUBLICATION p FOR ${what}`);
-      await using task = await new Capture(server(), OWN).streaming();
+      await using task = await new Capture(server(), { ...OWN, ...KEEPS_ROWS }).streaming();
       await sql(change);
       for (const _ of ['running', 'restarted']) await task.fails(message);
       await sql(mend);
@@ -180,12 +181,50 @@ export function tableCases(server: () => DatabaseServer): void {
     expect(task.events).toEqual(['t1 r 1', 't1 c 2']);
   });
 
+  test.each([
+    ['ALTER TABLE t DETACH PARTITION t1', /"t" has lost a partition/],
+    ['DROP TABLE t1', /"t" has lost a partition/],
+    ['TRUNCATE t1; INSERT INTO t VALUES (2)', /"t" has a truncated partition, "public"."t1"/],
+    [RECREATE, /"t" was replaced/],
+  ])('rows that vanish without events are a gap: %s', async (change, message) => {
+    await sql(TWO_PARTS, 'ANALYZE');
+    await using task = await new Capture(server(), ONLY_T).streaming();
+    await sql(change);
+    await task.fails(message);
+    await sql('ANALYZE');
+    const failure = await task.readFor(READ_MS).catch(String);
+    await task.pause();
+    const [, id = ''] = /add (\w+) to accepted.gaps/.exec(String(failure)) ?? [];
+    await using next = new Capture(server(), { ...ONLY_T, 'accepted.gaps': id }, task.offsets);
+    await sql('INSERT INTO t VALUES (13)');
+    await next.until('the row arrives', () => next.events.some((event) => event.endsWith(' 13')));
+  });
+
+  test('the upkeep of partitions is no gap', async () => {
+    await sql(TWO_PARTS);
+    await using task = await new Capture(server(), ONLY_T).streaming();
+    for (const [id, upkeep] of [
+      'VACUUM FULL t1',
+      'CLUSTER t2 USING t2_pkey',
+      'ALTER TABLE t ALTER v TYPE varchar(9)',
+      'CREATE TABLE t3 PARTITION OF t FOR VALUES FROM (20) TO (30) PARTITION BY HASH (id)',
+      'TRUNCATE t',
+      'CREATE TABLE t4 PARTITION OF t3 FOR VALUES WITH (MODULUS 1, REMAINDER 0)',
+    ].entries()) {
+      // A task checks the tables when it starts.
+      await task.pause();
+      await sql(upkeep, `INSERT INTO t VALUES (${id + 2})`);
+      await task.delivers(`t c ${id + 2}`);
+    }
+    expect(task.events).toContain('t t ');
+  });
+
   test('changes without events are reported', async () => {
     await sql(PARTITIONED);
     await using task = await new Capture(server(), ONLY_T).streaming();
-    await sql('TRUNCATE t; ALTER TABLE t ADD n int DEFAULT 5; DROP TABLE t1');
+    await sql('TRUNCATE t; ALTER TABLE t ADD n int DEFAULT 5');
     await task.delivers('t t ');
-    for (const warning of [/columns of .*"t" have changed/, /lost a partition/]) await task.warns(warning);
+    await task.warns(/columns of .*"t" have changed/);
     await sql('ALTER TABLE t RENAME TO n');
     await task.warns(/public.t of table.include.list matches nothing/);
   });
@@ -240,7 +279,7 @@ export function tableCases(server: () => DatabaseServer): void {
   test('an enum may be empty, and be created again with its table', async () => {
     const create = `CREATE TYPE mood AS ENUM ('ok'); CREATE TABLE t (id mood PRIMARY KEY)`;
     await sql('CREATE TYPE nothing AS ENUM ()', create);
-    await using task = await new Capture(server()).streaming();
+    await using task = await new Capture(server(), KEEPS_ROWS).streaming();
     await sql(`DROP TABLE t; DROP TYPE mood; ${create}; INSERT INTO t VALUES ('ok')`);
     await task.delivers('t r ok');
   });

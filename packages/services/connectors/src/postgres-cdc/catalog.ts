@@ -30,8 +30,14 @@ interface Publication {
 export interface CatalogTable extends Named {
   readonly oid: number;
   readonly kind: 'logged' | 'unlogged' | 'foreign';
+  /** False for a partitioned table, whose rows are in its partitions. */
+  readonly hasFile: boolean;
   /** The number of its file, if it has been rewritten. */
   readonly file: number | null;
+  /** The OID of its tablespace, unless that is the default. */
+  readonly space: number | null;
+  /** Whether nothing has counted the rows of its file. TRUNCATE leaves it so from version 14 on, and VACUUM FULL does not. */
+  readonly isUncounted: boolean;
   readonly isOwned: boolean;
   /** The table that it inherits from or is a partition of, and the transaction that made it so. */
   readonly parent: { readonly oid: number; readonly isPartition: boolean; readonly xid: string } | null;
@@ -72,6 +78,7 @@ const query = (version: number): string => `
   ), json_agg(json_build_object(
     'oid', c.oid::int8, 'schema', nspname, 'name', relname, 'isOwned', pg_has_role(relowner, 'USAGE'), 'isFull', relreplident = 'f',
     'hasPrimaryKey', indisprimary IS TRUE, 'file', nullif(nullif(relfilenode, c.oid), 0)::int8,
+    'hasFile', relkind = 'r', 'space', nullif(reltablespace, 0)::int8, 'isUncounted', reltuples < 0,
     'kind', CASE WHEN relkind = 'f' THEN 'foreign' WHEN relpersistence = 'u' THEN 'unlogged' ELSE 'logged' END,
     'parent', (SELECT json_build_object('oid', inhparent::int8, 'isPartition', relispartition, 'xid', xmin::text)
       FROM pg_inherits WHERE inhrelid = c.oid ORDER BY inhseqno LIMIT 1),

@@ -22,7 +22,9 @@ const TABLES = z.array(
     hidden: TEXTS,
     stamps: TEXTS,
     files: z.record(z.string(), z.number()).default({}),
+    spaces: z.record(z.string(), z.number()).default({}),
     unread: z.array(z.number()),
+    gaps: z.array(z.object({ id: z.string(), what: z.string() })).default([]),
   }),
 );
 

@@ -1,7 +1,7 @@
 /**
  * Which rows the topics have. The stream says nothing when a table is replaced, published, renamed or attached, so the
  * connector remembers how each part of a table reached the stream. A part that now reaches it in another way may have
- * changed unseen, and its rows are read.
+ * changed unseen, and its rows are read. Rows that have left with a part cannot be named, so they are a gap.
  *
  * This costs a query of the catalog each 10 s, and up to 3 kB in each offset. Event triggers would need a superuser,
  * and run in the application's transactions. Failing at each change would cost a snapshot of all tables. Debezium's
@@ -9,6 +9,7 @@
  */
 
 import { hash } from 'node:crypto';
+import { type Gap, gapAt } from '../services/gap.ts';
 import { type Catalog, type CatalogTable, sqlName } from './catalog.ts';
 import { type Findings, lackingOperations, lackingText } from './findings.ts';
 import type { Part, Route } from './routes.ts';
@@ -32,8 +33,12 @@ export interface CoveredTable extends Named {
   readonly stamps: Readonly<Record<string, string>>;
   /** The file of each part that has been rewritten, by its OID. */
   readonly files: Readonly<Record<string, number>>;
+  /** The tablespace of each part that is not in the default one, by its OID. */
+  readonly spaces: Readonly<Record<string, number>>;
   /** The parts whose rows are still to be read. */
   readonly unread: readonly number[];
+  /** Losses of rows that are not accepted yet. The catalog does not show them for long. */
+  readonly gaps: readonly Gap[];
 }
 
 export interface Survey {
@@ -88,7 +93,9 @@ export function nextCoverage(
       ),
       stamps: Object.fromEntries(parts.map((part) => [part.leaf.oid, stampOf(part)])),
       files: Object.fromEntries(parts.flatMap(({ leaf }) => (leaf.file === null ? [] : [[leaf.oid, leaf.file]]))),
+      spaces: Object.fromEntries(parts.flatMap(({ leaf }) => (leaf.space === null ? [] : [[leaf.oid, leaf.space]]))),
       unread: isRead ? unseen.map(({ leaf }) => leaf.oid) : [],
+      gaps: old === undefined || policy.isSettled(table) ? [] : [...old.gaps, ...gapsOf(old, table, parts)],
     };
     tables.push(now);
     if (!isRead && unseen.length > 0)
@@ -167,12 +174,31 @@ function isUnseen(
   return !(isNew && [leaf, ...below, ...(isSame ? [] : [table])].every(({ isAsCreated }) => isAsCreated));
 }
 
+/** Returns a gap if rows have left the table without events. */
+function gapsOf(old: CoveredTable, table: CatalogTable, parts: readonly Part[]): Gap[] {
+  const gap = (cause: string): Gap[] => [
+    gapAt(
+      [old.oid, old.stamps, old.files],
+      `The table ${sqlName(table)} ${cause}. The rows that are gone have no delete events, so delete them in each copy. ` +
+        'If copies may always keep such rows, set skipped.operations=t.',
+    ),
+  ];
+  if (old.oid !== table.oid) return gap('was replaced');
+  // A partitioned table without partitions is a part, and is only in the chains once it has some.
+  const present = new Set(parts.flatMap(({ chain }) => chain.map(({ oid }) => String(oid))));
+  if (Object.keys(old.stamps).some((oid) => !present.has(oid))) return gap('has lost a partition');
+  const leaves = parts.map(({ leaf }) => leaf).filter(({ oid, hasFile }) => hasFile && oid in old.stamps);
+  const rewritten = leaves.filter(({ oid, file }) => file !== (old.files[oid] ?? null));
+  // A TRUNCATE of the whole table has an event, and leaves no partition its file.
+  if (rewritten.length === leaves.length) return [];
+  const emptied = rewritten.find(({ oid, space, isUncounted }) => isUncounted && space === (old.spaces[oid] ?? null));
+  return emptied === undefined ? [] : gap(`has a truncated partition, ${sqlName(emptied)}`);
+}
+
 function newsOf(old: CoveredTable, now: CoveredTable): Findings {
   const name = sqlName(now);
-  const oids = Object.keys(old.stamps).filter((oid) => oid in now.stamps || Number(oid) !== now.oid);
-  const wasAway =
-    Object.keys(old.stamps).length === 0 ||
-    oids.some((oid) => oid in now.stamps && now.stamps[oid] !== old.stamps[oid]);
+  const oids = Object.keys(old.stamps).filter((oid) => oid in now.stamps);
+  const wasAway = Object.keys(old.stamps).length === 0 || oids.some((oid) => now.stamps[oid] !== old.stamps[oid]);
   if (old.oid !== now.oid || wasAway) {
     return {
       replaced: [
@@ -185,14 +211,11 @@ function newsOf(old: CoveredTable, now: CoveredTable): Findings {
       altered: [`The columns of ${name} have changed. The topic has each row in its old form until the row changes.`],
     }),
     // The catalog does not say which command it was. To read the rows after each VACUUM FULL would flood the topic.
-    ...(oids.some((oid) => oid in now.stamps && now.files[oid] !== old.files[oid]) && {
+    ...(oids.some((oid) => now.files[oid] !== old.files[oid]) && {
       rewritten: [
         `The table ${name} was rewritten. VACUUM FULL and CLUSTER do no harm. TRUNCATE has an event, unless it names only a partition. ` +
           'If the table was unlogged for a time, or ALTER TABLE has changed values, start once with snapshot.mode=always.',
       ],
-    }),
-    ...(oids.some((oid) => !(oid in now.stamps)) && {
-      detached: [`The table ${name} has lost a partition. Its rows have no delete events.`],
     }),
   };
 }

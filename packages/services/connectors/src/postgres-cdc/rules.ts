@@ -1,6 +1,7 @@
 /** The settings of change capture, in the form that its parts use. */
 
 import type { SourceContext } from '@moldau/connect';
+import type { Gap } from '../services/gap.ts';
 import type { Server } from '../sql/server.ts';
 import type { FormatModes } from './column-format.ts';
 import type { Mask } from './masks.ts';
@@ -34,6 +35,8 @@ export interface CaptureRules extends Selection {
   readonly modes: FormatModes;
   readonly hasTombstones: boolean;
   topicOf(table: Named): string;
+  /** Throws unless the gaps are accepted. */
+  stopAt(gaps: readonly Gap[]): void;
 }
 
 /** What the patterns of the settings say about tables and columns. */

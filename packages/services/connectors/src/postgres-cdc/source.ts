@@ -1,4 +1,12 @@
-import { type ConfigOf, type ConfigProblems, defineSource, field, type SourceConnector } from '@moldau/connect';
+import {
+  type ConfigOf,
+  type ConfigProblems,
+  defineSource,
+  field,
+  type SourceConnector,
+  type SourceContext,
+} from '@moldau/connect';
+import { ACCEPTED_GAPS, stopAtGaps } from '../services/gap.ts';
 import { patternCheck } from '../services/setting-checks.ts';
 import { checkSslMode } from '../sql/server.ts';
 import { topicName } from '../sql/topic-name.ts';
@@ -58,7 +66,7 @@ const CONFIG = {
     default: 'initial',
   }),
   'skipped.operations': field.list({
-    doc: 'Events to leave out: `c`, `u`, `d`, `t` (truncate), or `none`.',
+    doc: 'Events to leave out: `c`, `u`, `d`, `t` (truncate), or `none`. With `d` or `t`, rows that vanish without events are no gap.',
     default: ['none'],
     check: (ops) => (ops.every((op) => /^([cudt]|none)$/.test(op)) ? undefined : 'Write c, u, d, t or none.'),
   }),
@@ -112,6 +120,7 @@ const CONFIG = {
     lenient,
   }),
   'max.batch.size': field.int({ doc: 'Most changes or rows in a batch.', default: 2048, min: 1, max: 100_000 }),
+  'accepted.gaps': ACCEPTED_GAPS,
 };
 
 type Config = ConfigOf<typeof CONFIG>;
@@ -134,7 +143,7 @@ export const postgresCdcSource: SourceConnector = defineSource({
   poll: (context) =>
     untilStopped(context.signal, async function* (own) {
       const { capture } = await import('./capture.ts');
-      yield* capture(context, rulesOf(context.config), own);
+      yield* capture(context, rulesOf(context), own);
     }),
 });
 
@@ -151,7 +160,8 @@ function warningsOf(config: Config): ConfigProblems {
   };
 }
 
-function rulesOf(config: Config): CaptureRules {
+function rulesOf(context: SourceContext<Config>): CaptureRules {
+  const { config } = context;
   const { 'snapshot.mode': mode, 'topic.prefix': topicPrefix, 'topic.delimiter': delimiter } = config;
   const snapshot = mode === 'never' ? 'no_data' : mode === 'exported' ? 'initial' : mode;
   const hasHeartbeat = config['heartbeat.interval.ms'] > 0;
@@ -178,6 +188,7 @@ function rulesOf(config: Config): CaptureRules {
     checkIntervalMs: Math.max(CHECK_INTERVAL_MS_MIN, Math.min(intervalMs, HEARTBEAT_MS)),
     topicPrefix,
     topicOf: ({ schema, name }) => topicName([topicPrefix, schema, name].join(delimiter)),
+    stopAt: (gaps) => stopAtGaps(context, gaps),
     version: VERSION,
     modes: {
       decimal: config['decimal.handling.mode'],

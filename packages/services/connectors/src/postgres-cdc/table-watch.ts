@@ -109,6 +109,15 @@ export class TableWatch {
     return failure === undefined ? undefined : new Error(failure);
   }
 
+  /** Throws if rows have left a table without events, unless that is accepted. Call it after the offsets are stored. */
+  passGaps(): void {
+    const gaps = this.#coverage?.tables.flatMap((table) => table.gaps) ?? [];
+    if (gaps.length === 0) return;
+    const { skipped, stopAt } = this.#rules;
+    if (!skipped.includes('t') && !skipped.includes('d')) stopAt(gaps);
+    this.#update((table) => ({ ...table, gaps: [] }));
+  }
+
   /** Throws if the names that `notice` has seen would mix or expose data. It changes nothing, so a snapshot may call it. */
   async guard(): Promise<void> {
     if (this.#isSurprised) await this.#survey();
