@@ -12,6 +12,7 @@ import {
   repairConfig,
 } from '@moldau/metadata';
 import { type MetadataRecord, NewTopic, type RegisterBrokerRecord, type SpaceReport } from '@moldau/proto';
+import { SimRandom } from '@moldau/sim-host';
 import { fenceBroker, unfenceBroker } from '../../src/managers/brokers.ts';
 import { electable, partitionChanges } from '../../src/managers/decision.ts';
 import { foundCluster } from '../../src/managers/features.ts';
@@ -19,7 +20,7 @@ import { createTopics } from '../../src/managers/topics.ts';
 import { Absences } from '../../src/repair/absences.ts';
 import { targetIdsOf } from '../../src/repair/repair-facts.ts';
 import { type ReplicaStep, replicaStep } from '../../src/repair/replica-step.ts';
-import { context, registration } from '../images.ts';
+import { registration } from '../images.ts';
 
 export const DELAY_MS = 1_800_000;
 
@@ -34,6 +35,8 @@ export class RepairModel {
   readonly impairedIds = new Set<number>();
   /** These brokers have a second disk, which is empty. */
   readonly spareDiskIds = new Set<number>();
+  /** The ids of topics decide their order. With a shared source they would depend on the files that have run before. */
+  readonly #context = { random: new SimRandom('repair') };
   sizeOf: (state: PartitionState) => number = () => 1;
 
   /** @param brokers a letter for the rack of each, or `-` */
@@ -66,7 +69,7 @@ export class RepairModel {
     const assignments = placement.split(' ').map((ids, partition) => ({ partition, brokerIds: [...ids].map(Number) }));
     const configs = new Map(Object.entries(values));
     const request = { topics: [NewTopic.create({ name, assignments, configs })], validateOnly: false };
-    return this.write(createTopics(this.image, request, context()).records);
+    return this.write(createTopics(this.image, request, this.#context).records);
   }
 
   set(name: string, value: string, brokerId?: number): this {
@@ -112,7 +115,7 @@ export class RepairModel {
     const reports = new Map(ids.map((id) => [id, this.report(id)]));
     const step = replicaStep(
       { image, wallMs, times, config, mode, usedPercents, reports, leftMs: new Map() },
-      context(),
+      this.#context,
     );
     for (const { records } of step.batches) this.write(records);
     return step;
