@@ -27,6 +27,7 @@ import { Coordinator } from '../core/cluster/coordinator/coordinator.ts';
 import { fetchAfterOwnCommits } from '../core/cluster/coordinator/group-offsets.ts';
 import { describedMetadata } from '../core/cluster/described-metadata.ts';
 import type { Isolation } from '../core/cluster/isolation.ts';
+import { withOwnMetadata } from '../core/consumer/group/offset-marks.ts';
 import {
   createBackup,
   deleteBackups,
@@ -1036,11 +1037,9 @@ export class Admin {
   async listGroupOffsets(groupId: string, options: AdminOptions = {}): Promise<readonly CommittedOffset[]> {
     this.#warn('listGroupOffsets', options, CALL_OPTIONS);
     checkText('groupId', groupId);
-    return await fetchAfterOwnCommits(
-      this.#source.ownCommits,
-      new Coordinator(this.#source, groupId),
-      callOptions(options),
-    );
+    const coordinator = new Coordinator(this.#source, groupId);
+    const found = await fetchAfterOwnCommits(this.#source.ownCommits, coordinator, callOptions(options));
+    return found.map(withOwnMetadata);
   }
 
   /**

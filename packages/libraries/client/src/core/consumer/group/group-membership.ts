@@ -1,4 +1,4 @@
-import { type AbortSignalLike, PureAbortController, stringifiable, type Timer } from '@moldau/base';
+import { type AbortSignalLike, PureAbortController, type Timer } from '@moldau/base';
 import { errorText, MoldauError } from '../../base/errors.ts';
 import type { PartitionName } from '../../base/partition-name.ts';
 import { abortable, deferred, LinkedAbortController, within } from '../../base/waiting.ts';
@@ -18,7 +18,7 @@ import { EndedMembers } from './ended-members.ts';
 import type { MemberChange, MemberEffect } from './group-member.ts';
 import type { ClientGroupSettings } from './group-settings.ts';
 import type { Member, MemberProtocol, MemberRequest } from './member-protocol.ts';
-import { withoutMarks } from './offset-marks.ts';
+import { withOwnMetadata } from './offset-marks.ts';
 import { PartitionChanges } from './partition-changes.ts';
 import { watchStuckRecord } from './stuck-record.ts';
 import { SubscribedTopics } from './subscribed-topics.ts';
@@ -294,7 +294,7 @@ export class GroupMembership {
     try {
       const limits = { timeoutMs: options.timeoutMs ?? COMMIT_TIMEOUT_MS, signal };
       const found = await fetchCommitted(this.#coordinator, partitions, limits);
-      return found.map((each) => stringifiable({ ...each, metadata: withoutMarks(each.metadata) }));
+      return found.map(withOwnMetadata);
     } finally {
       signal.unlink();
     }

@@ -3,7 +3,7 @@
 // - A member that is still in its first read of a compacted partition is before tombstones that were dropped long ago. It
 //   needs none of them, and says so to the member that goes on there.
 // - Each member tells `dead-letter resend` that it passes over the letters of other groups.
-import { type Offset, SINK_OFFSET_PREFIX } from '@moldau/base';
+import { type Offset, SINK_OFFSET_PREFIX, stringifiable } from '@moldau/base';
 import { OBEYS_ADDRESSES } from '@moldau/records';
 import type { CommittedOffset } from '../../cluster/coordinator/committed-offset.ts';
 
@@ -19,8 +19,12 @@ export function withMarks(
   return `${metadata}${cleanOffset > offset ? ` moldau.clean.offset=${cleanOffset}` : ''} ${OBEYS_ADDRESSES}`.trimStart();
 }
 
-/** Returns the metadata that the application has committed. */
-export function withoutMarks(metadata: string): string {
+/** Returns a stored offset as the application has committed it. */
+export function withOwnMetadata(committed: CommittedOffset): CommittedOffset {
+  return stringifiable({ ...committed, metadata: withoutMarks(committed.metadata) });
+}
+
+function withoutMarks(metadata: string): string {
   const own = metadata.replace(MARKS, '');
   return takesMarks(own) ? own : metadata;
 }
