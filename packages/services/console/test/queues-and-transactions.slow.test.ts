@@ -214,6 +214,22 @@ describe('declared queues', () => {
     expect((await admin.listJobs({ group: 'stock', topic: 'sales' })).jobs).toMatchObject([{ offset: 0n }]);
   });
 
+  test('a letter does not go back when its id was sent again', async () => {
+    const fines = defineQueue('fines', { value: string(), retries: 0 });
+    await client.queue(fines).send('old', { id: 'a' });
+    const worker = client.worker(fines, {}, () => Promise.reject(new Error('down')));
+    const path = `${CLUSTER}/queues/fines/dead-letters`;
+    await expect.poll(async () => (await viewer.get(path)).json.count, PATIENT).toBe(1);
+    await worker.close();
+    await expect.poll(() => client.queue(fines).send('new', { id: 'a' }), PATIENT).toMatchObject({ duplicate: false });
+    const { ranges } = (await viewer.get(path)).json;
+    expect((await viewer.ask('POST', `${path}:resend`, { ranges })).json).toMatchObject({
+      code: 'RESEND_REFUSED',
+      message: expect.stringContaining('--reused-ids'),
+    });
+    expect(await valuesIn('fines')).toEqual(['old', 'new']);
+  });
+
   test('a mask on a queue or its dead letters hides why a job has failed', async () => {
     const loans = defineQueue('loans', { value: string(), retries: 0 });
     const { id } = await client.queue(loans).send('secret');

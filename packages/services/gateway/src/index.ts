@@ -15,6 +15,7 @@ export {
   resend,
 } from './dead-letters/resend.ts';
 export { type LetterFilter, readRanges } from './dead-letters/resent-ranges.ts';
+export { ReusedIds } from './dead-letters/reused-ids.ts';
 export { clearSettled, deletedQueues } from './dead-letters/settled-letters.ts';
 export { Masking, type MaskRule, MaskRuleError } from './decode/masking.ts';
 export { RecordDecoder } from './decode/record-decoder.ts';

@@ -95,10 +95,47 @@ test('dead-letter: what cannot be sent back or judged is reported', async () => 
   await producer.send('odd', { value: 'job', headers: withDeadLetterFacts([], { topic: 'elsewhere' }) });
   const { code, err } = await moldau('resend', 'odd', '-y');
   expect(code).toBe(1);
-  expect(err).toMatch(/1 record: no dead letter.*1 letter without the record.*sent 1 letter back/s);
+  expect(err).toMatch(/1 record: no headers.*1 letter without the record.*odd keeps 1 record.*sent 1 letter back/s);
   expect(await items('list', 'odd')).toMatchObject([{ offset: 1 }]);
   expect((await moldau('list', 'odd', '--filter', 'value.to == "a"')).err).toContain('the filter cannot judge');
   expect((await moldau('list', 'odd', '--filter', 'value.to ==')).code).toBe(2);
+});
+
+/** Makes a topic with a record without headers, and a letter after it. */
+async function afterBareRecord(name: string): Promise<void> {
+  await cluster.createTopic(name, { partitions: 1 });
+  const producer = client.producer({ value: string() });
+  await producer.send(name, { value: 'bare' });
+  await producer.send(name, { value: 'job', headers: withDeadLetterFacts([], { topic: 'elsewhere' }) });
+}
+
+const startOf = async (topic: string) =>
+  (await client.admin().listOffsets([{ topic, partition: 0, at: 'earliest' }]))[0]?.offset;
+
+test('dead-letter: a letter without headers stays through other runs, and is discarded with the rest', async () => {
+  await afterBareRecord('dlq.bare');
+  expect(await moldau('resend', 'dlq.bare', '-y')).toMatchObject({ code: 1, err: expect.stringContaining('--to') });
+  expect((await moldau('discard', 'dlq.bare', '-y', '--search', 'job')).code).toBe(0);
+  expect(await items('list', 'dlq.bare')).toMatchObject([{ offset: 0, origin: '' }]);
+  expect(await startOf('dlq.bare')).toBe(0n);
+  expect((await moldau('discard', 'dlq.bare', '-y')).code).toBe(0);
+  expect(await startOf('dlq.bare')).toBe(2n);
+});
+
+test('dead-letter: records without headers in a topic of another name are taken only on request', async () => {
+  await afterBareRecord('unsure');
+  await cluster.createTopic('mended', { partitions: 1 });
+  for (const line of ['resend unsure -y --to elsewhere', 'discard unsure -y'])
+    expect(await moldau(...line.split(' '))).toMatchObject({
+      code: 1,
+      err: expect.stringContaining('--without-headers'),
+    });
+  expect(await startOf('unsure')).toBe(0n);
+  expect((await moldau('resend', 'unsure', '-y', '--without-headers', '--to', 'mended')).code).toBe(0);
+  expect(await startOf('unsure')).toBe(2n);
+  const assignments = [{ topic: 'mended', from: 'earliest' as const }];
+  await using consumer = client.consumer({ assignments, value: string() });
+  expect((await consumer[Symbol.asyncIterator]().next()).value).toMatchObject({ value: 'bare' });
 });
 
 /** Declares three queues on a topic. `sentAgain` returns those that have a job after offset 0. */

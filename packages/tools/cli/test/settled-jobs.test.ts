@@ -115,6 +115,40 @@ test('settled jobs: cancelling a resent job frees its id', async () => {
   for (const id of ['a', 'b']) expect(await queue.send('again', { id })).toMatchObject({ duplicate: true });
 });
 
+test.each([
+  { action: 'discard', waiting: ['mended a', 'old b'] },
+  { action: 'send', waiting: ['mended a', 'old a', 'old b'] },
+])('settled jobs: one whose id was sent again stops a resend, until it may $action it', async ({ action, waiting }) => {
+  const declared = defineQueue(`reused-${action}`, { value, retries: 0 });
+  const [queue, resend] = [client.queue(declared), `dead-letter resend dlq.${declared.name} --yes`];
+  const jobs = async () => (await queue.jobs()).jobs.map((job) => job.value).toSorted();
+  for (const id of ['a', 'b']) await queue.send(`old ${id}`, { id });
+  await failAll(declared, 2);
+  expect(await queue.send('mended a', { id: 'a' })).toMatchObject({ duplicate: false });
+  expect(await moldau(resend)).toMatchObject({ code: 2, err: expect.stringMatching(/1 job would run twice.*: a\n/) });
+  expect(await jobs()).toEqual(['mended a']);
+  expect(await moldau(`${resend} --reused-ids ${action}`)).toMatchObject({ code: 0 });
+  await expect.poll(jobs, WAIT).toEqual(waiting);
+  expect(await letters(`dlq.${declared.name} --all`)).toEqual([]);
+});
+
+test('settled jobs: an id is not reused by the resend of another queue, and is unknown without Read', async () => {
+  const topic = defineTopic('parcels', { value, partitions: 1 });
+  const queues = ['label', 'weigh', 'load'].map((name) => defineQueue(name, { topic, retries: 0 }));
+  for (const each of queues) await client.ensureQueue(each);
+  await client.producer().send(topic, { value: 'tea', headers: { '__job.id': 'a' } });
+  for (const each of queues) await failAll(each, 1);
+  for (const name of ['label', 'weigh'])
+    expect(await moldau(`dead-letter resend dlq.${name} --yes`)).toMatchObject({ code: 0 });
+  const on = { principal: 'User:*', resourceType: 'topic', resourceName: 'parcels' } as const;
+  await client.admin().createAcls([
+    { ...on, operation: 'all' },
+    { ...on, operation: 'read', permission: 'deny' },
+  ]);
+  expect((await moldau('dead-letter resend dlq.load --yes')).err).toContain('you lack Read on parcels');
+  expect(await moldau('dead-letter resend dlq.load --yes --reused-ids send')).toMatchObject({ code: 0 });
+});
+
 test('settled jobs: one that fits its topic only when it is compressed can be resent', async () => {
   const declared = defineQueue('reports', { value, retries: 0 });
   await client.ensureQueue(declared);

@@ -29,8 +29,10 @@ interface Selection {
 
 export interface Letter {
   readonly message: Message;
-  /** The topic is empty if the input was no record of one, as in a source connector. */
+  /** The topic is empty if it is unknown, or if the input was no record of one, as in a source connector. */
   readonly facts: DeadLetterFacts & { readonly topic: string };
+  /** Whether it has the headers of a letter. Kafka Connect writes none by default. */
+  readonly hasHeaders: boolean;
 }
 
 /** The selected letters of one batch of a partition. */
@@ -54,6 +56,7 @@ type Judge = (letter: Letter) => Promise<boolean | FilterFailure>;
 const TURN_MS = 10;
 /** Any producer can write a letter, with any origin. */
 const ORIGINS_MAX = 100;
+const NO_HEADERS = 'no headers of a dead letter';
 
 /** Some letters of a dead-letter topic. */
 export class Letters {
@@ -71,12 +74,17 @@ export class Letters {
   constructor(client: Client, selection: Selection) {
     this.#client = client;
     this.selection = selection;
-    this.#judge = judgeOf(selection.filter);
+    this.#judge = judgeOf({ ...selection.filter, withoutHeaders: true });
     for (const [partition, ranges] of selection.all ? [] : selection.resent)
       this.#leftOut.set(
         partition,
         ranges.map((range) => ({ ...range, judge: judgeOf(range.of, selection.budget) })),
       );
+  }
+
+  /** Number of the records that the last reading has left out only because the filter lacks `withoutHeaders`. */
+  get withoutHeadersCount(): number {
+    return this.skipped.get(NO_HEADERS) ?? 0;
   }
 
   /** @throws MoldauError */
@@ -111,9 +119,9 @@ export class Letters {
 
   async #select(message: Message): Promise<Letter | undefined> {
     const { topic, ...facts } = factsOf(message);
-    if (topic === undefined) return this.#skip('no dead letter');
-    if (this.origins.size < ORIGINS_MAX) this.origins.add(topic);
-    const letter = { message, facts: { ...facts, topic } };
+    const letter = { message, facts: { ...facts, topic: topic ?? '' }, hasHeaders: topic !== undefined };
+    const isLetter = letter.hasHeaders || this.selection.filter.withoutHeaders === true;
+    if (isLetter && this.origins.size < ORIGINS_MAX) this.origins.add(letter.facts.topic);
     const verdict = await this.#judge(letter);
     if (verdict instanceof FilterFailure)
       return this.#skip('the filter cannot judge them, as for a missing field or a schema');
@@ -124,7 +132,7 @@ export class Letters {
       if (isInRange && (isDiscarded || hasRecord(letter)) && (await judge(letter)) === true)
         return this.#skip(`${isDiscarded ? 'discarded' : 'sent back'} before; --all includes them`);
     }
-    return letter;
+    return isLetter ? letter : this.#skip(NO_HEADERS);
   }
 
   #skip(why: string): undefined {
@@ -133,7 +141,7 @@ export class Letters {
   }
 }
 
-/** Returns what a letter of any format says. The topic is undefined if the record is no letter. */
+/** Returns what a letter of any format says. The topic is undefined if the record has no headers of a letter. */
 export function factsOf(message: Message): DeadLetterFacts {
   const facts = deadLetterFacts(message.headers);
   return facts.topic === undefined ? (otherFactsOf(message) ?? facts) : facts;
@@ -163,9 +171,10 @@ export function hasRecord(letter: Letter): boolean {
 }
 
 /** @throws FilterFailure */
-function judgeOf({ group, search, filter }: LetterFilter, budget?: FilterBudget): Judge {
+function judgeOf({ group, search, filter, withoutHeaders }: LetterFilter, budget?: FilterBudget): Judge {
   const passes = messageFilter({ text: search, cel: filter }, budget);
-  return async ({ message, facts }) => {
+  return async ({ message, facts, hasHeaders }) => {
+    if (!hasHeaders && withoutHeaders !== true) return false;
     if (group !== undefined && facts.group !== group) return false;
     try {
       return await passes(message);

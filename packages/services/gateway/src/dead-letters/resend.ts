@@ -92,15 +92,18 @@ interface Targets {
   readonly destinationOf: (letter: Letter) => Destination;
   /** Of the topics that may get letters. */
   readonly partitionCounts: ReadonlyMap<string, number>;
+  /** Letters that are settled with the others, but not sent. Default: none. */
+  readonly dropped?: { has(letter: Letter): boolean } | undefined;
 }
 
 /** Sends letters back in steps, and yields the number of each step when it is stored. @throws MoldauError */
 export function resend(
   found: Letters,
   sender: LetterSender,
-  { destinationOf, partitionCounts }: Targets,
+  { destinationOf, partitionCounts, dropped }: Targets,
 ): AsyncGenerator<number> {
-  return settle(found, sender, (letter) => {
+  const isCounted = (letter: Letter): boolean => hasRecord(letter) && dropped?.has(letter) !== true;
+  return settle(found, sender, isCounted, (letter) => {
     const destination = destinationOf(letter);
     const partitionCount = partitionCounts.get(destination.topic);
     if (partitionCount !== undefined)
@@ -115,13 +118,17 @@ export function resend(
 
 /** Marks letters as discarded in steps, and yields the number of each step when it is stored. @throws MoldauError */
 export function discard(found: Letters, sender: LetterSender): AsyncGenerator<number> {
-  return settle(found, sender, undefined);
+  return settle(found, sender, () => true, undefined);
 }
 
-/** @param addressed returns the record that is sent for a letter; undefined if the letters are discarded */
+/**
+ * @param isCounted whether a letter is among those that are sent or discarded
+ * @param addressed returns the record that is sent for a letter; undefined if the letters are discarded
+ */
 async function* settle(
   found: Letters,
   sender: LetterSender,
+  isCounted: (letter: Letter) => boolean,
   addressed: ((letter: Letter) => readonly [topic: string, record: ProducerRecord]) | undefined,
 ): AsyncGenerator<number> {
   const { resent, filter } = found.selection;
@@ -150,7 +157,7 @@ async function* settle(
       step.earlier = epochEnds([{ offset: Number(step.end), leaderEpoch: step.leaderEpoch }, ...step.earlier]);
     step.end = end;
     step.leaderEpoch = leaderEpoch;
-    for (const letter of addressed ? letters.filter(hasRecord) : letters) {
+    for (const letter of letters.filter(isCounted)) {
       step.letters.push(letter);
       step.bytes += letter.message.value?.length ?? 0;
     }

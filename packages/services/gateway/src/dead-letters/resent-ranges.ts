@@ -15,7 +15,12 @@ import {
 // Which letters were sent back. A log cannot mark single records, so each run stores the range that it has read together with
 // its filter, as the metadata of a group's offsets. A letter was sent back if it lies in a range and passes that filter.
 
-const FILTER = z.object({ group: z.string().optional(), search: z.string().optional(), filter: z.string().optional() });
+const FILTER = z.object({
+  group: z.string().optional(),
+  search: z.string().optional(),
+  filter: z.string().optional(),
+  withoutHeaders: z.literal(true).optional(),
+});
 const EPOCH = z.int().min(0).max(LEADER_EPOCH_MAX);
 const EARLIER = z.array(z.object({ offset: z.int().min(0), leaderEpoch: EPOCH }));
 const TALLY = z.object({ start: z.int(), end: z.int(), epoch: z.int(), counts: z.record(z.string(), z.int()) });
@@ -35,6 +40,8 @@ export interface LetterFilter {
   readonly group?: string | undefined;
   readonly search?: string | undefined;
   readonly filter?: string | undefined;
+  /** Records without the headers of a letter pass too. Earlier versions drop this, and have settled none of them. */
+  readonly withoutHeaders?: true | undefined;
 }
 
 /** The letters of `[start, end)` that pass the filter. */
@@ -59,8 +66,8 @@ export function withTally(ranges: readonly ResentRange[], tally: SettledTally | 
 /** Returns the ranges with one more, and without those that it or retention makes needless. */
 export function withRange(ranges: readonly ResentRange[], added: ResentRange, logStart: number): ResentRange[] {
   const filterOf = ({ of, isDiscarded }: ResentRange): string =>
-    JSON.stringify([of.group, of.search, of.filter, isDiscarded]);
-  const isUnfiltered = Object.values(added.of).every((part) => part === undefined);
+    JSON.stringify([of.group, of.search, of.filter, of.withoutHeaders, isDiscarded]);
+  const isUnfiltered = (added.of.group ?? added.of.search ?? added.of.filter) === undefined;
   let { start, end, epoch } = added;
   const others = ranges.filter((range) => {
     if (filterOf(range) !== filterOf(added) || range.start > added.end || range.end < added.start) return true;
@@ -70,6 +77,7 @@ export function withRange(ranges: readonly ResentRange[], added: ResentRange, lo
   });
   const isCovered = (range: ResentRange): boolean =>
     isUnfiltered &&
+    (added.of.withoutHeaders ?? !range.of.withoutHeaders) &&
     (added.isDiscarded ?? !range.isDiscarded) &&
     Math.max(range.start, logStart) >= start &&
     range.end <= end;

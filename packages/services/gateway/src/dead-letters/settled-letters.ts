@@ -58,7 +58,7 @@ export async function clearSettled(
 ): Promise<KeptRecord[]> {
   const resent = await readRanges(client, topic, places, call);
   const unsettledIn = (parts: readonly Place[]) =>
-    new Letters(client, { ...limits, places: parts, resent, filter: {} });
+    new Letters(client, { ...limits, places: parts, resent, filter: { withoutHeaders: true } });
   const blocked: KeptRecord[] = [];
   let failure: MoldauError | undefined;
   for (const place of places) {
@@ -109,9 +109,9 @@ async function tallyOf(unsettled: Letters, start: number): Promise<SettledTally 
 /** Returns the offset of the first record that is not a settled letter, or else the end of what was read. */
 async function settledEnd(unsettled: Letters, first: bigint): Promise<bigint> {
   let reached = first;
-  for await (const { letters, messages, end } of unsettled.read()) {
-    const kept = messages.find((message) => message === letters[0]?.message || factsOf(message).topic === undefined);
-    if (kept !== undefined) return kept.offset;
+  for await (const { letters, end } of unsettled.read()) {
+    const [kept] = letters;
+    if (kept !== undefined) return kept.message.offset;
     if (end > reached) reached = end;
   }
   return reached;

@@ -68,7 +68,7 @@ export class LetterTopic {
   }
 }
 
-/** Returns whether the topic is known to have a retention afterwards. @throws MoldauError that may pass */
+/** Returns whether the topic is known to have a retention afterwards. @throws MoldauError that may pass, or for a missing right to end it */
 async function endDefaultRetention(client: Owner, name: string): Promise<boolean> {
   let expires = false;
   try {
@@ -82,6 +82,11 @@ async function endDefaultRetention(client: Owner, name: string): Promise<boolean
     return false;
   } catch (err) {
     if (!(err instanceof MoldauError) || err.retriable) throw err;
+    // Without DescribeConfigs nothing is known, and a service that limits retention leaves no remedy.
+    if (expires && err.code === 'TOPIC_AUTHORIZATION_FAILED') {
+      const message = `the letters in ${name} would expire with the cluster's default retention, and this client lacks AlterConfigs on that topic to end it: grant that, or run npx moldau topic config set ${name} retention.ms=-1 retention.bytes=-1`;
+      throw new MoldauError(err.code, message, { topic: name, cause: err });
+    }
     const reason = 'its letters expire unless it has retention.ms=-1, which this client could not ensure';
     client.ports.logger.warn('client.dead_letters_may_expire', { topic: name, reason, err });
     return expires;

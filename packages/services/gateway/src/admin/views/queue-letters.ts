@@ -7,6 +7,7 @@ import { cutError, JOB_ID } from '@moldau/records';
 import { hasRecord, jobIdOfLetter, type Letter, Letters, type Place } from '../../dead-letters/letters.ts';
 import { openSender, resend } from '../../dead-letters/resend.ts';
 import { readRanges, resentEnd } from '../../dead-letters/resent-ranges.ts';
+import { ReusedIds } from '../../dead-letters/reused-ids.ts';
 import { clearSettled } from '../../dead-letters/settled-letters.ts';
 import type { RecordDecoder } from '../../decode/record-decoder.ts';
 import { PREVIEW } from '../../decode/shapes.ts';
@@ -87,8 +88,11 @@ export async function resendLetters(
   const other_readers = { consumer_groups: consumerGroups, queues, gaps: gaps.all };
   const result = { sent_count: 0, is_transactional: false, other_readers };
   if (validate_only) return { ...result, error: null };
+  const declaring = new Set<string>();
   for (const delivery of deliveries) {
-    const objection = readers.objection(delivery, await describeTarget(admin, delivery.topic, call));
+    const target = await describeTarget(admin, delivery.topic, call);
+    if (target.queues.includes(group)) declaring.add(delivery.topic);
+    const objection = readers.objection(delivery, target);
     if (objection === undefined) continue;
     const remedy = `Choose where they go with npx moldau dead-letter resend ${topic} --group ${group} --to TOPIC`;
     throw new HttpError(409, 'RESEND_REFUSED', `${objection}. ${remedy}`);
@@ -113,6 +117,13 @@ export async function resendLetters(
       };
     });
     const letters = new Letters(client, { ...log, places, filter: { group }, signal });
+    const objection = (
+      await ReusedIds.find(client, letters, ({ facts }) => declaring.has(facts.topic), call)
+    ).objection();
+    if (objection !== undefined) {
+      const remedy = `Choose with npx moldau dead-letter resend ${topic} --group ${group} --reused-ids discard, or send`;
+      throw new HttpError(409, 'RESEND_REFUSED', `${objection}. ${remedy}`);
+    }
     const destinationOf = ({ facts }: Letter) => ({ topic: facts.topic, addressee: group });
     for await (const count of resend(letters, sender, { destinationOf, partitionCounts })) result.sent_count += count;
     await clearSettled(client, sender, { topic, places: log.places, budget: log.budget, signal }, call);

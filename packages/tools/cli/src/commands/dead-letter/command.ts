@@ -1,3 +1,4 @@
+import { Option } from 'commander';
 import type { CliCommand } from '../../cli-command.ts';
 import { PREVIEWS, READS } from '../../declarations.ts';
 import { integers } from '../../input/option-values.ts';
@@ -21,7 +22,11 @@ export function addDeadLetter(program: CliCommand): void {
       )
       .option('-O, --offset <place>', OFFSET_HELP, 'start')
       .option('-p, --partitions <numbers>', 'of the dead-letter topic, such as 0,2; default: all', integers)
-      .option('--all', 'also the letters that were sent back or discarded before, and are not deleted yet');
+      .option('--all', 'also the letters that were sent back or discarded before, and are not deleted yet')
+      .option(
+        '--without-headers',
+        'take every record of the topic for a letter; the default if its name begins with dlq.',
+      );
   verb('list <topic>', 'list the letters of a dead-letter topic with their errors').runs(
     READS,
     async (context, topic: string, options) => (await import('./list.ts')).listLetters(context, topic, options),
@@ -33,6 +38,12 @@ export function addDeadLetter(program: CliCommand): void {
   verb('resend <topic>', 'send letters back to the groups that have failed, and delete them; shows them, then asks')
     .option('--to <topic>', 'send them to this topic, also if other groups get them there')
     .option('--to-group <group>', 'send them to this group instead of the one that has failed')
+    .addOption(
+      new Option('--reused-ids <action>', 'for jobs whose ids were sent again; default: refuse').choices([
+        'discard',
+        'send',
+      ]),
+    )
     .runs(PREVIEWS, async (context, topic: string, options) =>
       (await import('./resend.ts')).resendLetters(context, topic, options),
     );

@@ -1,20 +1,20 @@
 import { counted } from '@moldau/base';
 import { discard, Letters, openSender, readRanges } from '@moldau/gateway';
-import { EXIT } from '../../cli-error.ts';
 import type { Context } from '../../context.ts';
-import { clearLetters, findLetters, type LetterOptions } from './letters.ts';
+import { clearLetters, findLetters, type LetterOptions, reportWithoutHeaders } from './letters.ts';
 import { printLetters } from './list.ts';
 
 /** Shows the letters, asks, and deletes them. Letters that arrive meanwhile stay. */
 export async function discardLetters(context: Context, topic: string, options: LetterOptions): Promise<number> {
   const found = await findLetters(context, topic, options);
   const { count } = await printLetters(context, topic, found);
+  const code = reportWithoutHeaders(context, found, topic);
   if (found.origins.size === 0) {
     context.note('there are no letters to discard');
-    return EXIT.done;
+    return code;
   }
   const what = `this deletes ${counted(count, 'letter')} of ${topic}, and those that were sent back or discarded before. This cannot be undone`;
-  if (!(await context.mayChange(what))) return EXIT.done;
+  if (!(await context.mayChange(what))) return code;
   const client = await context.client();
   // This deletes nothing. It keeps a caller without the right from marking letters, which the next run would delete.
   const starts = found.selection.places.map(({ partition, first }) => ({ topic, partition, before: first }));
@@ -26,5 +26,5 @@ export async function discardLetters(context: Context, topic: string, options: L
   for await (const step of discard(new Letters(client, { ...found.selection, resent }), sender)) discarded += step;
   context.note(`discarded ${counted(discarded, 'letter')}`);
   await clearLetters(context, sender, found, topic);
-  return EXIT.done;
+  return code;
 }

@@ -7,13 +7,14 @@ import {
   Letters,
   readRanges,
 } from '@moldau/gateway';
-import { explain, usageError } from '../../cli-error.ts';
+import { EXIT, explain, usageError } from '../../cli-error.ts';
 import type { Context } from '../../context.ts';
 import { parseStartOffset } from '../../input/start-offset.ts';
 import { placesOf } from '../../partitions/record-places.ts';
 import { rejectQueueName } from './queue-name.ts';
 
-export interface LetterOptions extends LetterFilter {
+export interface LetterOptions extends Omit<LetterFilter, 'withoutHeaders'> {
+  readonly withoutHeaders?: boolean | undefined;
   readonly offset: string;
   readonly partitions?: readonly number[];
   readonly all?: boolean;
@@ -21,10 +22,19 @@ export interface LetterOptions extends LetterFilter {
 
 /** Characters of an error that a table shows. */
 const SHOWN_LENGTH_MAX = 100;
+/** Only the name tells a topic of letters without headers from one whose records must not be deleted. */
+const LETTER_TOPIC_PREFIX = 'dlq.';
 
 /** Returns the letters that a command is about, up to the end of the topic now. @throws CliError, MoldauError */
 export async function findLetters(context: Context, topic: string, options: LetterOptions): Promise<Letters> {
-  const { group, search, filter, all } = options;
+  const { group, search, filter, all, withoutHeaders = topic.startsWith(LETTER_TOPIC_PREFIX) } = options;
+  // A record without headers has no group.
+  const chosen: LetterFilter = {
+    group,
+    search,
+    filter,
+    withoutHeaders: (withoutHeaders && group === undefined) || undefined,
+  };
   const places = await placesOf(
     context,
     [topic],
@@ -37,7 +47,7 @@ export async function findLetters(context: Context, topic: string, options: Lett
   const client = await context.client();
   const resent = await readRanges(client, topic, places, context.call);
   try {
-    return new Letters(client, { places, resent, filter: { group, search, filter }, all, signal: context.call.signal });
+    return new Letters(client, { places, resent, filter: chosen, all, signal: context.call.signal });
   } catch (error) {
     throw error instanceof FilterFailure ? usageError(error.message) : error;
   }
@@ -60,6 +70,15 @@ export async function clearLetters(
 /** Tells the user what the last reading has left out. */
 export function noteSkipped(context: Context, { skipped }: Letters): void {
   for (const [why, count] of skipped) context.note(`left out ${counted(count, 'record')}: ${why}`);
+}
+
+/** Returns the exit code after a reading. Records without headers that stay are a failure, because they keep all later letters. */
+export function reportWithoutHeaders(context: Context, { withoutHeadersCount }: Letters, topic: string): number {
+  if (withoutHeadersCount === 0) return EXIT.done;
+  const message = `${topic} keeps ${counted(withoutHeadersCount, 'record')} without the headers of a letter`;
+  const hint = 'if it is a dead-letter topic, use discard --without-headers, or resend --without-headers --to TOPIC';
+  context.tellError({ code: 'FAILED', message, hint });
+  return EXIT.someFailed;
 }
 
 /** Returns the start of an error, for a table. */

@@ -11,7 +11,7 @@ interface Row {
   readonly offset: bigint;
   /** Unix time in ms at which the record was given up. */
   readonly timestamp: number;
-  /** Topic, partition and offset of the record; empty for the input of a source connector. */
+  /** Topic, partition and offset of the record; empty for the input of a source connector, and without headers. */
   readonly origin: string;
   readonly jobId: string | null;
   readonly group: string;

@@ -1,4 +1,4 @@
-import { counted, present } from '@moldau/base';
+import { counted, present, shortened } from '@moldau/base';
 import {
   type Destination,
   deletedQueues,
@@ -11,6 +11,7 @@ import {
   type LetterTarget,
   openSender,
   partitionIn,
+  ReusedIds,
   readerNames,
   readRanges,
   resend,
@@ -19,12 +20,20 @@ import { EXIT, usageError } from '../../cli-error.ts';
 import type { Context } from '../../context.ts';
 import type { Column } from '../../output/table.ts';
 import { timeText } from '../../output/time-text.ts';
-import { clearLetters, findLetters, type LetterOptions, noteSkipped, shownError } from './letters.ts';
+import {
+  clearLetters,
+  findLetters,
+  type LetterOptions,
+  noteSkipped,
+  reportWithoutHeaders,
+  shownError,
+} from './letters.ts';
 import { rejectQueueName } from './queue-name.ts';
 
 export interface ResendOptions extends LetterOptions {
   readonly to?: string;
   readonly toGroup?: string;
+  readonly reusedIds?: 'discard' | 'send';
 }
 
 /** The letters with one target, group and error. */
@@ -52,13 +61,19 @@ const PILE: readonly Column<Pile>[] = [
 
 /** Errors that the preview tells apart. Many errors name their record, so that each letter has its own. */
 const ERRORS_SHOWN_MAX = 20;
+const IDS_SHOWN_MAX = 5;
 /** How the client names a record that it cannot read. Without that, the letters of one cause have one error. */
 const RECORD_PLACE = /(?<=\bthe (?:record|key|value)) at offset \d+(?: of [\w.-]+\/\d+)?/g;
 
 /** Shows the letters by error, asks, and sends them as new records. Letters that arrive meanwhile stay. */
 export async function resendLetters(context: Context, topic: string, options: ResendOptions): Promise<number> {
   if (options.to === topic) throw usageError('--to names the dead-letter topic itself');
-  const found = await findLetters(context, topic, options);
+  // Only --to tells where a letter without headers goes.
+  const found = await findLetters(
+    context,
+    topic,
+    options.to === undefined ? { ...options, withoutHeaders: false } : options,
+  );
   const { piles, emptyCount, targets } = await preview(context, found, options);
   if (found.origins.size === 0) await rejectQueueName(context, topic);
   const client = await context.client();
@@ -72,9 +87,8 @@ export async function resendLetters(context: Context, topic: string, options: Re
     const hint = `npx moldau dead-letter list ${topic} shows their origins; a share group needs errors.deadletterqueue.copy.record.enable=true`;
     context.tellError({ code: 'FAILED', message, hint });
   }
-  const code = emptyCount > 0 ? EXIT.someFailed : EXIT.done;
-  const total = piles.reduce((sum, { letters }) => sum + letters, 0);
-  if (total === 0) {
+  const code = Math.max(reportWithoutHeaders(context, found, topic), emptyCount > 0 ? EXIT.someFailed : EXIT.done);
+  if (piles.length === 0) {
     context.note('there are no letters to send back');
     // An earlier run may have ended before it deleted its letters.
     if (found.origins.size === 0 || context.options.dryRun === true) return code;
@@ -82,8 +96,11 @@ export async function resendLetters(context: Context, topic: string, options: Re
     await clearLetters(context, cleaner, found, topic);
     return code;
   }
+  let dropped = await checkIds(context, found, targets, options);
+  const total = piles.reduce((sum, { letters }) => sum + letters, 0) - (dropped?.count ?? 0);
+  const drops = dropped === undefined ? '' : `, and discards ${dropped.count} whose ids were sent again`;
   const reach = piles.every(({ addressee }) => addressee === null) ? ', where every group gets them' : '';
-  const what = `this sends ${counted(total, 'letter')} to ${[...targets.keys()].join(', ')}${reach}. This cannot be undone; the letters are then deleted from ${topic}`;
+  const what = `this sends ${counted(total, 'letter')} to ${[...targets.keys()].join(', ')}${reach}${drops}. This cannot be undone; the letters are then deleted from ${topic}`;
   if (!(await context.mayChange(what))) return code;
   const partitionCounts = new Map(described.map(({ name, partitions }) => [name, partitions.length]));
   await using sender = await openSender(client, topic, context.call.signal);
@@ -91,16 +108,49 @@ export async function resendLetters(context: Context, topic: string, options: Re
   // Somebody else may have sent some since the preview.
   const resent = await readRanges(client, topic, found.selection.places, context.call);
   const left = new Letters(client, { ...found.selection, resent });
+  // The question may have been open for long.
+  if (context.options.yes !== true) dropped = await checkIds(context, left, targets, options);
   const advance = context.progress('letter', { isDrawn: true });
   let sent = 0;
-  const route = { destinationOf: (letter: Letter) => destinationOf(letter, targets, options), partitionCounts };
+  const route = {
+    destinationOf: (letter: Letter) => destinationOf(letter, targets, options),
+    partitionCounts,
+    dropped,
+  };
   for await (const count of resend(left, sender, route)) {
     sent += count;
-    advance({ count: sent, share: Math.min(sent / total, 1) });
+    advance({ count: sent, share: sent < total ? sent / total : 1 });
   }
   context.note(`sent ${counted(sent, 'letter')} back`);
+  if (dropped !== undefined) context.note(`discarded ${counted(dropped.count, 'letter')} whose ids were sent again`);
   await clearLetters(context, sender, found, topic);
   return code;
+}
+
+/** Returns the letters to discard because their ids were sent again, if any. @throws CliError if that was not chosen */
+async function checkIds(
+  context: Context,
+  found: Letters,
+  targets: ReadonlyMap<string, LetterTarget>,
+  options: ResendOptions,
+): Promise<ReusedIds | undefined> {
+  if (options.reusedIds === 'send' || [...targets.values()].every(({ queues }) => queues.length === 0))
+    return undefined;
+  const returnsToQueue = (letter: Letter): boolean => {
+    const { topic, addressee } = destinationOf(letter, targets, options);
+    const { topic: origin, group = '' } = letter.facts;
+    return topic === origin && addressee === group && targets.get(topic)?.queues.includes(group) === true;
+  };
+  const reused = await ReusedIds.find(await context.client(), found, returnsToQueue, context.call);
+  const objection = reused.objection();
+  if (objection === undefined) return undefined;
+  if (options.reusedIds === 'discard') return reused;
+  const { ids } = reused;
+  const shown = ids.slice(0, IDS_SHOWN_MAX).map((id) => shortened(id));
+  throw usageError(
+    `${objection}: ${shown.join(', ')}${ids.length > shown.length ? ' and others' : ''}`,
+    '--reused-ids discard sends only the other letters; --reused-ids send runs these jobs too',
+  );
 }
 
 /** A letter is addressed to its group in the topic where that has failed, and in one that has a queue of that name. */
