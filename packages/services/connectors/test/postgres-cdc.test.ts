@@ -63,7 +63,16 @@ test('offset of change capture: a stored sample is read and written again', () =
 });
 
 test('offset of change capture: many tables are stored in small pages', () => {
-  const table = { schema: 'public', shape: 'x', hidden: { 2: 'v' }, stamps: { 7: '8' }, files: { 7: 9 }, unread: [7] };
+  const table = {
+    schema: 'public',
+    shape: 'x',
+    hidden: { 2: 'v' },
+    stamps: { 7: '8' },
+    files: { 7: 9 },
+    spaces: {},
+    unread: [7],
+    gaps: [],
+  };
   const tables = Array.from({ length: 3000 }, (_, oid) => ({ ...table, oid, name: `t${oid}` }));
   const coverage = { oidMax: 3000, lacking: ['delete'], tables };
   const { first, others } = pagesOf(coverage, 'db');
