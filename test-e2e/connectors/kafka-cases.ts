@@ -173,6 +173,8 @@ test('KafkaSource: stops if compaction has dropped a tombstone that it has not c
     'the tombstone is dropped',
     async () => {
       await producer.send('c', { key: 'other', value: 'left' });
+      // Each pass of compaction waits for a checkpoint.
+      await other.cluster.clock.advance(30_000);
       const assignments = [{ topic: 'c', from: 'earliest' as const }];
       await using consumer = other.cluster.client().consumer({ assignments, key: string(), until: 'end' });
       for await (const { key } of consumer) return key !== 'gone';
