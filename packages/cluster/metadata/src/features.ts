@@ -302,6 +302,11 @@ export function allowsDeclaredUsers(features: ReadonlyMap<string, number>): bool
   return (features.get(METADATA_VERSION) ?? 0) >= RELEASE_0_4_LEVEL;
 }
 
+/** Whether a log may store how far it has dropped records that consumers need. */
+export function allowsLossOffset(features: ReadonlyMap<string, number>): boolean {
+  return (features.get(METADATA_VERSION) ?? 0) >= RELEASE_0_4_LEVEL;
+}
+
 export function supportsFeature(ranges: readonly FeatureRange[], name: string, level: number): boolean {
   return ranges.some((range) => range.name === name && range.minLevel <= level && level <= range.maxLevel);
 }

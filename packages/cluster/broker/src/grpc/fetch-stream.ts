@@ -9,8 +9,14 @@ import {
 } from '@moldau/base';
 import type { ReadResult } from '@moldau/log';
 import { allowsLineage } from '@moldau/metadata';
-import { ApiService, FetchPush, type FetchRequest, type FetchResponse, type FetchSubscribe } from '@moldau/proto';
-import type { PurgeState } from '@moldau/records';
+import {
+  ApiService,
+  FetchPush,
+  type FetchRequest,
+  type FetchResponse,
+  type FetchSubscribe,
+  type Purge,
+} from '@moldau/proto';
 import type { Access } from '../access/authorization/access.ts';
 import type { QuotaClient } from '../access/quotas/client-limit.ts';
 import type { ClientQuotaManager } from '../access/quotas/client-quota-manager.ts';
@@ -81,9 +87,9 @@ class FetchSubscription implements PartitionReader {
     partition.addConsumer(this);
   }
 
-  get purge(): PurgeState {
-    const { purgeOffset, cleanOffset } = this.partition.history.purge;
-    return { purgeOffset, cleanOffset: Math.min(cleanOffset, this.#cleanOffset) };
+  get purge(): Purge {
+    const { purge } = this.partition.history;
+    return { ...purge, cleanOffset: Math.min(purge.cleanOffset, this.#cleanOffset) };
   }
 
   get needsTombstonesFrom(): number {
@@ -308,7 +314,7 @@ class FetchStream implements RpcStreamEvents<FetchRequest>, TurnTask {
   }
 
   /** Below level 18 a restart may forget the purge offset. A consumer that is told none judges by time. */
-  #purgeOf(subscription: FetchSubscription): PurgeState | undefined {
+  #purgeOf(subscription: FetchSubscription): Purge | undefined {
     return allowsLineage(this.#context.image().features) ? subscription.purge : undefined;
   }
 

@@ -4,6 +4,7 @@ import {
   allowsCompaction,
   allowsDirectWrites,
   allowsLineage,
+  allowsLossOffset,
   allowsPooledFiles,
   brokerDynamicConfig,
   type ClusterImage,
@@ -93,6 +94,7 @@ export class DirectoryUpkeep {
       if (allowsDirectWrites(features)) directory.allowDirectWrites();
       if (allowsPooledFiles(features)) directory.allowPooledFiles();
       if (allowsLineage(features)) directory.allowLineage();
+      if (allowsLossOffset(features)) directory.allowLossOffset();
       if (allowsCompaction(features)) directory.allowCompaction(() => this.#cleanerLimits());
     }
   }

@@ -8,8 +8,7 @@ import {
   type ReadResult,
 } from '@moldau/log';
 import type { OpenManifest } from '@moldau/object-storage';
-import type { Push } from '@moldau/proto';
-import type { PurgeState } from '@moldau/records';
+import type { Purge, Push } from '@moldau/proto';
 import type { ReadBudgets } from './disk-reads.ts';
 
 // The records of a partition as clients see them: the bucket's copy below the local start, and the log from there on.
@@ -103,16 +102,21 @@ export class History {
     return { latest: all.latest, entries: all.entries, endOffsetFor: (epoch) => all.endOffsetFor(epoch, endOffset) };
   }
 
-  /** How far the records that clients see lack tombstones and markers. */
-  get purge(): PurgeState {
-    const { purgeOffset, cleanOffset, startOffset, bounds } = this.#log;
-    if (bounds === undefined) return { purgeOffset, cleanOffset };
+  /** How far the records that clients see lack tombstones, markers and finished jobs. */
+  get purge(): Purge {
+    const { purgeOffset, cleanOffset, startOffset, bounds, lineage, config } = this.#log;
+    const { lossOffset } = lineage;
+    const isThinned = lossOffset > 0 && config.compaction === undefined;
+    if (bounds === undefined) return { purgeOffset, cleanOffset, lossOffset, isThinned };
     const inBucket = this.#manifest?.purgeOffset ?? 0;
     // Each copy may have values that the other has removed. Clients read the bucket only below the local start.
     const cleanInBoth = Math.min(Math.max(cleanOffset, startOffset), Math.max(bounds.cleanableEnd, inBucket));
     return {
       purgeOffset: Math.max(purgeOffset, Math.min(inBucket, startOffset)),
-      cleanOffset: Math.max(purgeOffset, cleanInBoth),
+      cleanOffset: Math.max(purgeOffset, lossOffset, cleanInBoth),
+      // The bucket does not tell tombstones from markers.
+      lossOffset: Math.max(lossOffset, Math.min(inBucket, startOffset)),
+      isThinned,
     };
   }
 

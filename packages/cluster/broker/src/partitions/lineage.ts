@@ -40,7 +40,8 @@ export function followerLineage(log: PartitionLog): Omit<FollowerLineage, 'isNew
  */
 export function leaderLineage(log: PartitionLog, from: Offset, cleanOffset: Offset): LeaderLineage | undefined {
   if (from >= Math.max(log.cleanOffset, log.lineage.supersedingEnd)) return undefined;
-  return { purgeOffset: log.purgeOffset, cleanOffset: Math.min(cleanOffset, log.cleanOffset), ...supersedingOf(log) };
+  const { purgeOffset, lossOffset } = log.lineage;
+  return { purgeOffset, lossOffset, cleanOffset: Math.min(cleanOffset, log.cleanOffset), ...supersedingOf(log) };
 }
 
 /** Updates the lineage of a follower's log, before it appends the leader's records below `end`. */
@@ -49,10 +50,11 @@ export function inheritLineage(log: PartitionLog, leader: LeaderLineage | undefi
     if (log.lineage.copiedCleanOffset > 0) log.updateLineage({ copiedCleanOffset: 0 });
     return;
   }
-  const { purgeOffset, supersedingEnd, supersedingEpoch } = leader;
+  const { purgeOffset, lossOffset, supersedingEnd, supersedingEpoch } = leader;
   log.updateLineage({
     copiedCleanOffset: cleanOffsetAfterRead({ cleanOffset: copiedCleanOffset(log) }, leader),
     ...(purgeOffset > log.endOffset && { purgeOffset: Math.min(purgeOffset, end) }),
+    ...(lossOffset > log.endOffset && { lossOffset: Math.min(lossOffset, end) }),
     ...(supersedingEnd > Math.max(log.endOffset, log.lineage.supersedingEnd) && { supersedingEnd, supersedingEpoch }),
   });
 }
@@ -62,6 +64,7 @@ export function cutLineage(log: PartitionLog): void {
   const { lineage, endOffset } = log;
   log.updateLineage({
     purgeOffset: Math.min(lineage.purgeOffset, endOffset),
+    lossOffset: Math.min(lineage.lossOffset, endOffset),
     copiedCleanOffset: 0,
     ...supersedingAt(log, Math.min(lineage.supersedingEnd, endOffset)),
   });

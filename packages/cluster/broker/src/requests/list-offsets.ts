@@ -1,6 +1,5 @@
 import { enforce, type LeaderEpoch, type Offset, RequestError } from '@moldau/base';
-import type { ListOffsetsItem } from '@moldau/proto';
-import type { PurgeState } from '@moldau/records';
+import type { ListOffsetsItem, Purge } from '@moldau/proto';
 import type { Access } from '../access/authorization/access.ts';
 import { withBucketDeadline } from './bucket-deadline.ts';
 import { readableEnd } from './fetch.ts';
@@ -32,7 +31,7 @@ export interface FoundOffset {
   readonly leaderEpoch: LeaderEpoch;
   /** With the latest offset: why the records of producers do not reach consumers now; empty if they do. */
   readonly obstacle?: string;
-  readonly purge?: PurgeState;
+  readonly purge?: Purge;
 }
 
 /** What all items of a request share. */

@@ -51,6 +51,14 @@ test('missed deletions: a group that was away fails, until it reads from the sta
   expect(await restarted(world)).toBe('ann');
 });
 
+test('missed deletions: a group that was away goes on if only markers were dropped', async () => {
+  const world = await prepared();
+  expect(await restarted(world)).toBe('ann');
+  await world.churn(8);
+  expect(world.log(1).purgeOffset).toBeGreaterThan(3);
+  expect(await restarted(world)).toBe('amy');
+});
+
 test('missed deletions: a consumer with assignments fails if it has rested too long', async () => {
   const world = await prepared();
   const consumer = world.user.consumer({ ...CODECS, assignments: [{ ...AT, from: 'earliest' }] });

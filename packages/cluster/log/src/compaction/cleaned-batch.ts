@@ -61,6 +61,8 @@ export interface KeepRules {
   readonly guard: TombstoneGuard;
   /** Called with the offset of each tombstone and marker that is dropped because it has expired. */
   readonly onPurged?: (offset: Offset) => void;
+  /** Called with offsets of dropped records that a consumer needs, at least with the highest of each batch. */
+  readonly onLost?: (offset: Offset) => void;
   /** Whether the batch must be kept as an empty header when it has no records left. */
   readonly isNeeded: (header: BatchHeader) => boolean;
   /** Whether the batch belongs to an aborted transaction. */
@@ -127,13 +129,21 @@ export async function thinnedBatch(
 ): Promise<Uint8Array | undefined> {
   if (isControl(header) || header.recordCount === 0) return cleanedBatch(ports, batch, header, rules);
   const isUnfinished = await unfinished.within(batch, header);
+  let lastDroppedDelta = header.lastOffsetDelta;
   if (isUnfinished !== undefined) {
-    const kept = await keptRecords(ports, batch, header, (_, { offsetDelta }) =>
-      isUnfinished(header.baseOffset + offsetDelta),
-    );
+    const kept = await keptRecords(ports, batch, header, (_, { offsetDelta }) => {
+      const isKept = isUnfinished(header.baseOffset + offsetDelta);
+      if (!isKept) lastDroppedDelta = offsetDelta;
+      return isKept;
+    });
     if (kept === undefined || kept.count === header.recordCount) return batch;
-    if (kept.count > 0) return (await rebuiltBatch(ports, { batch, header }, kept, undefined)) ?? batch;
+    if (kept.count > 0) {
+      const rebuilt = await rebuiltBatch(ports, { batch, header }, kept, undefined);
+      if (rebuilt !== undefined) rules.onLost?.(header.baseOffset + lastDroppedDelta);
+      return rebuilt ?? batch;
+    }
   }
+  if (!rules.isAborted(header)) rules.onLost?.(header.baseOffset + lastDroppedDelta);
   return rules.isNeeded(header) ? emptiedBatch(batch, ports.checksum) : undefined;
 }
 
@@ -227,8 +237,10 @@ function latestOfKeys(header: BatchHeader, rules: KeepRules): RecordFilter {
     const keyBytes = plain.subarray(...key);
     if (offset < rules.map.lastOffset(keyBytes) || rules.guard.isDeleted(keyBytes, offset)) return false;
     const isKept = valueBytes >= 0 || !isExpired || rules.guard.keeps(offset);
-    if (!isKept) rules.onPurged?.(offset);
-    return isKept;
+    if (isKept) return true;
+    rules.onPurged?.(offset);
+    rules.onLost?.(offset);
+    return false;
   };
 }
 

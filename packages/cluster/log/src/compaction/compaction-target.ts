@@ -6,7 +6,7 @@ import type { Segment, SegmentFacts } from '../segment/segment.ts';
 import type { SegmentStore } from '../segment/segment-store.ts';
 
 /** What a compaction has removed so far. */
-export type Removals = Pick<Lineage, 'purgeOffset' | 'supersedingEnd'>;
+export type Removals = Pick<Lineage, 'purgeOffset' | 'lossOffset' | 'supersedingEnd'>;
 
 /** The interface through which one compaction reads and changes its log. */
 export interface CompactionTarget {

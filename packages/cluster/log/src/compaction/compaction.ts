@@ -93,6 +93,7 @@ export class Compaction {
   readonly #log: CompactionTarget;
   readonly #plan: CompactionPlan;
   #purgeOffset: Offset = 0;
+  #lossOffset: Offset = 0;
   #supersedingEnd: Offset = 0;
 
   constructor(ports: CompactionPorts, host: CompactionHost, log: CompactionTarget, plan: CompactionPlan) {
@@ -203,11 +204,15 @@ export class Compaction {
     const onPurged = (offset: Offset): void => {
       this.#purgeOffset = Math.max(this.#purgeOffset, offset + 1);
     };
+    const onLost = (offset: Offset): void => {
+      this.#lossOffset = Math.max(this.#lossOffset, offset + 1);
+    };
     for (const source of sources) {
       const aborted = new AbortedBatches(await this.#log.abortedIn(source));
       // A segment of generation 0 may hold a leader's batches. Higher generations were written by this replica.
       const isFromLeader = source.generation === 0;
-      const sourceRules = { ...rules, isFromLeader, onPurged, isAborted: (header: BatchHeader) => aborted.has(header) };
+      const isAborted = (header: BatchHeader): boolean => aborted.has(header);
+      const sourceRules = { ...rules, isFromLeader, onPurged, onLost, isAborted };
       let offsetCount = 0;
       const isChecked = await this.#scan(source, 0, async (batch, header) => {
         offsetCount += header.lastOffsetDelta + 1;
@@ -258,6 +263,7 @@ export class Compaction {
     if (unfinished !== undefined && !(await unfinished.confirm())) return false;
     return this.#host.swap(finished, compactedEnd, {
       purgeOffset: this.#purgeOffset,
+      lossOffset: this.#lossOffset,
       supersedingEnd: this.#supersedingEnd,
     });
   }

@@ -41,6 +41,7 @@ import type { SegmentFacts } from '../segment/segment.ts';
  *          u32 count of extents; each: u32 position, u32 bytes, u32 their CRC-32C
  *     version 7 only:
  *     u32  count of logs with a lineage; each: u32 number, its {@link Lineage}
+ *     u32  count of logs with a loss offset, from level 19 and unless it is 0; each: u32 number, i64 loss offset
  *
  * Segment times are stored as wall-clock times, for older versions that do not know the age clock. Those versions do
  * not write the last two fields either. Version 4 is written as soon as a log has been compacted: an older program,
@@ -125,7 +126,7 @@ export interface EncodedCheckpoint {
 
 /** A group of logs, encoded once for each of the lists in the checkpoint file. */
 export type EncodedLogs = Readonly<
-  Record<'all' | 'compacted' | 'transactional' | 'shared' | 'lineage' | 'purged', EncodedList>
+  Record<'all' | 'compacted' | 'transactional' | 'shared' | 'lineage' | 'loss' | 'purged', EncodedList>
 >;
 
 interface EncodedList {
@@ -157,6 +158,10 @@ export function encodeLogs(logs: readonly CheckpointedLog[], lagMs: number): Enc
     ),
     shared: encodeList(logs.filter(isSharing), writeShared),
     lineage: encodeList(logs.filter(hasLineage), (writer, { lineage }) => writeLineage(writer, lineage)),
+    loss: encodeList(
+      logs.filter(({ lineage }) => lineage.lossOffset > 0),
+      (writer, { lineage }) => writer.int64(lineage.lossOffset),
+    ),
     purged: encodeList(
       logs.filter(isPurged).flatMap((log) => [{ ...log, compactedEnd: -log.lineage.purgeOffset }, log]),
       writeCompaction,
@@ -200,6 +205,7 @@ export function joinCheckpoint(
     parts.push(...partsOf('shared'));
   }
   if (kind === 'lineageCheckpoint') parts.push(...partsOf('lineage'));
+  if (kind === 'lineageCheckpoint' && countOf('loss') > 0) parts.push(...partsOf('loss'));
   return { kind, payload: concatBytes(parts) };
 }
 
@@ -306,6 +312,7 @@ export function decodeCheckpoint(payload: Uint8Array): Checkpoint {
     storesLineage = true;
     return { lineage: readLineage(reader) };
   });
+  readList((_, { lineage }) => ({ lineage: { ...lineage, lossOffset: reader.int64() } }));
   return { sequence, nextLogNumber, logs: [...byNumber.values()], writtenMs, sharedFile, storesLineage };
 }
 

@@ -111,6 +111,7 @@ export class DirectoryCore implements LogHost {
   /** Size of all appends so far. */
   appendedBytes = 0;
   storesLineage = false;
+  storesLossOffset = false;
   readonly #events: LogDirectoryEvents;
   readonly #segmentWrites: SegmentWrites;
   readonly #overdue = new Set<HostedLog>();

@@ -472,6 +472,12 @@ export class LogDirectory {
     if (unsaved.length > 0) this.#checkpoints.ask();
   }
 
+  /** Lets logs raise their loss offsets, which needs level 19 of `metadata.version`. */
+  allowLossOffset(): void {
+    this.allowLineage();
+    this.#core.storesLossOffset = true;
+  }
+
   /**
    * Starts to compact logs whose config asks for it. `metadata.version` must allow the checkpoints that list compacted
    * segments. Later calls have no effect.

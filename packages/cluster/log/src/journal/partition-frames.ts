@@ -30,6 +30,7 @@ import type { Frame } from './frame.ts';
  *     9 written   u32 log, i64 durable end, i64 end offset, i64 base offset of the segment, u32 position, u32 count of bytes,
  *                 u32 their CRC-32C, i64 highest timestamp, u32 count of epochs (i32 epoch, i64 start offset)
  *    10 lineage   u32 log, its new {@link Lineage}; from level 18 of `metadata.version`
+ *                 From level 19 an i64 loss offset follows, unless it is 0
  */
 export type LogNumber = number;
 
@@ -138,6 +139,7 @@ export function encodeJournalFrame(frame: JournalFrame): { type: number; parts: 
       break;
     case 'lineage':
       writeLineage(writer, frame.lineage);
+      if (frame.lineage.lossOffset > 0) writer.int64(frame.lineage.lossOffset);
       break;
     case 'purge':
       writer.int64(0).int64(frame.purgeOffset);
@@ -185,8 +187,10 @@ export function decodeJournalFrame(frame: Pick<Frame, 'type' | 'payload'>): Jour
         epochs: readEpochs(reader),
         producers: reader.bytes(reader.remaining),
       };
-    case TYPES.lineage:
-      return { kind: 'lineage', log, lineage: readLineage(reader) };
+    case TYPES.lineage: {
+      const lineage = { ...readLineage(reader), lossOffset: reader.remaining === 0 ? 0 : reader.int64() };
+      return { kind: 'lineage', log, lineage };
+    }
     case TYPES.start: {
       const startOffset = reader.int64();
       if (reader.remaining === 0) return { kind: 'start', log, startOffset };

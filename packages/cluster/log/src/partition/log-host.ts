@@ -39,6 +39,8 @@ export interface LogHost {
   readonly sharedLogBytesMax: number;
   /** Whether `metadata.version` allows lineages in files, and `.parity` files. Until then only the purge offset is stored. */
   readonly storesLineage: boolean;
+  /** Whether `metadata.version` allows a loss offset in a lineage. */
+  readonly storesLossOffset: boolean;
   /** Undefined if the directory does not use direct I/O. */
   readonly directIo: DirectIoRules | undefined;
   /** Whether `metadata.version` allows recycled segments, and the disk has room for them. */

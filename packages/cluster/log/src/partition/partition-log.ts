@@ -100,7 +100,7 @@ export interface PartitionLog extends LogStatus {
 
   /**
    * Takes over the purge offset of another cluster or the bucket, as {@link updateLineage} does. Ignores a lower
-   * one.
+   * one. It raises the loss offset too, because it may stand for tombstones.
    */
   raisePurgeOffset(offset: Offset): void;
 

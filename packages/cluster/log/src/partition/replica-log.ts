@@ -194,7 +194,7 @@ export class ReplicaLog implements PartitionLog, HostedLog, WrittenLog, CheckedL
   }
 
   get cleanOffset(): Offset {
-    return Math.max(this.purgeOffset, this.#compactedEnd, this.#hold?.thinned.end ?? 0);
+    return Math.max(this.purgeOffset, this.#lineage.lossOffset, this.#compactedEnd, this.#hold?.thinned.end ?? 0);
   }
 
   get isFull(): boolean {
@@ -325,7 +325,14 @@ export class ReplicaLog implements PartitionLog, HostedLog, WrittenLog, CheckedL
   }
 
   raisePurgeOffset(offset: Offset): void {
-    if (offset > this.purgeOffset) this.updateLineage({ purgeOffset: offset });
+    this.updateLineage(this.#raised({ purgeOffset: offset, lossOffset: offset }));
+  }
+
+  #raised({ purgeOffset, lossOffset }: Pick<Lineage, 'purgeOffset' | 'lossOffset'>): Partial<Lineage> {
+    return {
+      purgeOffset: Math.max(purgeOffset, this.purgeOffset),
+      ...(this.#host.storesLossOffset && lossOffset > this.#lineage.lossOffset && { lossOffset }),
+    };
   }
 
   bytesFrom(offset: Offset): number {
@@ -769,9 +776,9 @@ export class ReplicaLog implements PartitionLog, HostedLog, WrittenLog, CheckedL
       abortedIn: (segment) => this.#abortedIn(segment),
       damaged: (offset) => this.reportDamage(offset),
       replace: (sources, compacted) => this.#replace(sources, compacted),
-      removed: ({ purgeOffset, supersedingEnd }) =>
+      removed: ({ supersedingEnd, ...dropped }) =>
         this.updateLineage({
-          purgeOffset: Math.max(purgeOffset, this.purgeOffset),
+          ...this.#raised(dropped),
           ...(supersedingEnd > this.#lineage.supersedingEnd && {
             supersedingEnd,
             supersedingEpoch: this.#epochs.epochAt(supersedingEnd - 1),

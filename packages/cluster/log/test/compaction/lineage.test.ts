@@ -12,16 +12,21 @@ import { endTransaction, transactionalBatch } from '../transactions/transaction-
 import { COMPACTED, createLog, LIMITS, pairsOf, put, reopen } from './compaction-world.ts';
 
 const PURGING = { ...COMPACTED, compaction: { ...present(COMPACTED.compaction, 'the config'), tombstoneMs: 0 } };
-const LINEAGE = { purgeOffset: 1, copiedCleanOffset: 2, supersedingEnd: 3, supersedingEpoch: 4 };
+const LINEAGE = { purgeOffset: 1, lossOffset: 0, copiedCleanOffset: 2, supersedingEnd: 3, supersedingEpoch: 4 };
 const LINEAGE_HEX = '00000000000000010000000000000002000000000000000300000004';
 
 const hexOf = (bytes: Uint8Array): string => Buffer.from(bytes).toString('hex');
+const zeros = (bytes: number): string => '00'.repeat(bytes);
+
+const EMPTY_LOG_HEX = `00000009${zeros(52)}${'ff'.repeat(8)}${zeros(8)}`;
+const CHECKPOINT_HEX = `${zeros(8)}0000000a00000001${EMPTY_LOG_HEX}${zeros(40)}0000000100000009${LINEAGE_HEX}`;
 
 /** Returns a log whose first segment has the offsets 0, 2 and 4. The tombstone at offset 3 is dropped. */
 async function purged(world: LogWorld, level = 18): Promise<[LogDirectory, PartitionLog]> {
   const directory = await world.open();
   if (level >= 11) directory.allowPooledFiles();
   if (level >= 18) directory.allowLineage();
+  if (level >= 19) directory.allowLossOffset();
   directory.allowCompaction(() => LIMITS);
   const log = await createLog(world, directory, PURGING);
   for (const [offset, key] of [...'abcbd'].entries()) put(log, [[key, offset === 3 ? null : 'v']]);
@@ -41,11 +46,11 @@ test.each([
   ['nothing', async () => undefined, 4],
   ['a truncation', (log: PartitionLog) => log.truncateTo(3), 3],
   ['a reset', (log: PartitionLog) => log.resetTo(0, [], NO_PRODUCERS), 0],
-])('lineage: the purge offset after %s survives crashes', async (seed, change, purgeOffset) => {
+])('lineage: the purge and loss offsets after %s survive crashes', async (seed, change, offset) => {
   const world = new LogWorld(seed);
-  const [, log] = await purged(world);
+  const [, log] = await purged(world, 19);
   await world.settle<void>(change(log));
-  expect(log.purgeOffset).toBe(purgeOffset);
+  expect(log.lineage).toMatchObject({ purgeOffset: offset, lossOffset: offset });
   for (let each = 0; each < 2; each++) {
     world.crash();
     expect((await reopen(world))[1].lineage).toEqual(log.lineage);
@@ -72,6 +77,12 @@ test.each(['commit', 'abort'] as const)(
     expect(log.lineage.supersedingEnd).toBeGreaterThan(marker);
   },
 );
+
+test('lineage: the loss offset stays 0 at level 18', async () => {
+  const [, log] = await purged(new LogWorld('no loss offset'));
+  log.raisePurgeOffset(5);
+  expect(log.lineage).toMatchObject({ purgeOffset: 5, lossOffset: 0 });
+});
 
 test('lineage: its formats wait until their level is in force', async () => {
   const world = new LogWorld('level');
@@ -122,18 +133,28 @@ test('parities: a read finds a flipped bit that moves a batch into a gap of a co
   expect(log.damagedAt).toBe(1);
 });
 
+test('samples: the bytes of a loss offset in a lineage frame and in a checkpoint', () => {
+  const lineage = { ...LINEAGE, lossOffset: 5 };
+  const frame = { kind: 'lineage', log: 9, lineage } as const;
+  const frameHex = `00000009${LINEAGE_HEX}${zeros(7)}05`;
+  expect(decodeJournalFrame({ type: 10, payload: Buffer.from(frameHex, 'hex') })).toEqual(frame);
+  expect(encodeJournalFrame(frame).parts.map(hexOf)).toEqual([frameHex]);
+
+  const sample = `${CHECKPOINT_HEX}0000000100000009${zeros(7)}05`;
+  const checkpoint = decodeCheckpoint(Buffer.from(sample, 'hex'));
+  expect(checkpoint.logs).toMatchObject([{ number: 9, lineage }]);
+  expect(hexOf(encodeCheckpoint(checkpoint, 0).payload)).toBe(sample);
+});
+
 test('samples: the bytes of lineage and purge frames, checkpoints of versions 7 and 6, and parities', () => {
   const frame = { kind: 'lineage', log: 9, lineage: LINEAGE } as const;
   const payload = Buffer.from(`00000009${LINEAGE_HEX}`, 'hex');
   expect(decodeJournalFrame({ type: 10, payload })).toEqual(frame);
   expect(encodeJournalFrame(frame).parts.map(hexOf)).toEqual([hexOf(payload)]);
 
-  const zeros = (bytes: number): string => '00'.repeat(bytes);
-  const emptyLog = `00000009${zeros(52)}${'ff'.repeat(8)}${zeros(8)}`;
-  const sample = `${zeros(8)}0000000a00000001${emptyLog}${zeros(40)}0000000100000009${LINEAGE_HEX}`;
-  const checkpoint = decodeCheckpoint(Buffer.from(sample, 'hex'));
+  const checkpoint = decodeCheckpoint(Buffer.from(CHECKPOINT_HEX, 'hex'));
   expect(checkpoint.logs).toMatchObject([{ number: 9, lineage: LINEAGE }]);
-  expect(hexOf(encodeCheckpoint(checkpoint, 0).payload)).toBe(sample);
+  expect(hexOf(encodeCheckpoint(checkpoint, 0).payload)).toBe(CHECKPOINT_HEX);
 
   const purge = { kind: 'purge', log: 9, purgeOffset: 1 } as const;
   const purgeHex = `00000009${zeros(15)}01`;
@@ -141,7 +162,7 @@ test('samples: the bytes of lineage and purge frames, checkpoints of versions 7 
   expect(encodeJournalFrame(purge).parts.map(hexOf)).toEqual([purgeHex]);
 
   const entries = `0000000200000009${'ff'.repeat(8)}00000009${zeros(8)}`;
-  const early = `${zeros(8)}0000000a00000001${emptyLog}${zeros(16)}${entries}${zeros(20)}`;
+  const early = `${zeros(8)}0000000a00000001${EMPTY_LOG_HEX}${zeros(16)}${entries}${zeros(20)}`;
   const unleveled = decodeCheckpoint(Buffer.from(early, 'hex'));
   expect(unleveled.logs).toMatchObject([{ lineage: { ...NO_LINEAGE, purgeOffset: 1 } }]);
   const { kind, payload: encoded } = encodeCheckpoint(unleveled, 0);

@@ -197,6 +197,10 @@ export const fetch = defineApi({
                 purgeOffset: { type: 'int64', default: -1 },
                 /** The log has no value that a tombstone below this offset deletes. */
                 cleanOffset: { type: 'int64', default: -1 },
+                /** One above the highest offset at which a tombstone or a finished job was dropped; 0 if none is known. */
+                lossOffset: { type: 'int64', tag: 0 },
+                /** Whether that loss is of finished jobs. */
+                isThinned: { type: 'bool', tag: 1 },
               },
             },
           },

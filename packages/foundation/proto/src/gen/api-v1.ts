@@ -698,16 +698,27 @@ export interface Purge {
   readonly purgeOffset: number;
   /** The replica has no value that a tombstone below this offset deletes. */
   readonly cleanOffset: number;
+  /**
+   * Takes the place of `purge_offset` for a consumer, which needs no marker: one above the highest offset at which a
+   * tombstone or a finished job was dropped. 0 if none is known.
+   */
+  readonly lossOffset: number;
+  /** The loss is of finished jobs, which retention has removed from the middle of the log. */
+  readonly isThinned: boolean;
 }
 export const Purge: MessageCodec<Purge> = messageCodec<Purge>({
-  empty: () => ({ purgeOffset: 0, cleanOffset: 0 }),
+  empty: () => ({ purgeOffset: 0, cleanOffset: 0, lossOffset: 0, isThinned: false }),
   write(w, m) {
     if (m.purgeOffset !== 0) int64Write(w.uint32(8), m.purgeOffset);
     if (m.cleanOffset !== 0) int64Write(w.uint32(16), m.cleanOffset);
+    if (m.lossOffset !== 0) int64Write(w.uint32(24), m.lossOffset);
+    if (m.isThinned !== false) w.uint32(32).bool(m.isThinned);
   },
   read(r, end) {
     let purgeOffset: number = 0;
     let cleanOffset: number = 0;
+    let lossOffset: number = 0;
+    let isThinned: boolean = false;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -717,11 +728,17 @@ export const Purge: MessageCodec<Purge> = messageCodec<Purge>({
         case 16:
           cleanOffset = int64Read(r);
           break;
+        case 24:
+          lossOffset = int64Read(r);
+          break;
+        case 32:
+          isThinned = r.bool();
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { purgeOffset, cleanOffset };
+    return { purgeOffset, cleanOffset, lossOffset, isThinned };
   },
 });
 

@@ -309,20 +309,24 @@ export interface LeaderLineage {
   /** Values were removed in favour of records below this offset, the last of which has this leader epoch. */
   readonly supersedingEnd: number;
   readonly supersedingEpoch: number;
+  /** One above the highest offset at which a tombstone or a finished job was dropped. 0 below level 19. */
+  readonly lossOffset: number;
 }
 export const LeaderLineage: MessageCodec<LeaderLineage> = messageCodec<LeaderLineage>({
-  empty: () => ({ purgeOffset: 0, cleanOffset: 0, supersedingEnd: 0, supersedingEpoch: 0 }),
+  empty: () => ({ purgeOffset: 0, cleanOffset: 0, supersedingEnd: 0, supersedingEpoch: 0, lossOffset: 0 }),
   write(w, m) {
     if (m.purgeOffset !== 0) int64Write(w.uint32(8), m.purgeOffset);
     if (m.cleanOffset !== 0) int64Write(w.uint32(16), m.cleanOffset);
     if (m.supersedingEnd !== 0) int64Write(w.uint32(24), m.supersedingEnd);
     if (m.supersedingEpoch !== 0) w.uint32(32).int32(m.supersedingEpoch);
+    if (m.lossOffset !== 0) int64Write(w.uint32(40), m.lossOffset);
   },
   read(r, end) {
     let purgeOffset: number = 0;
     let cleanOffset: number = 0;
     let supersedingEnd: number = 0;
     let supersedingEpoch: number = 0;
+    let lossOffset: number = 0;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -338,11 +342,14 @@ export const LeaderLineage: MessageCodec<LeaderLineage> = messageCodec<LeaderLin
         case 32:
           supersedingEpoch = r.int32();
           break;
+        case 40:
+          lossOffset = int64Read(r);
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { purgeOffset, cleanOffset, supersedingEnd, supersedingEpoch };
+    return { purgeOffset, cleanOffset, supersedingEnd, supersedingEpoch, lossOffset };
   },
 });
 

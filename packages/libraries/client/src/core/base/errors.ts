@@ -120,11 +120,11 @@ export class LogTruncatedError extends MoldauError {
   }
 }
 
-/** The OFFSET_OUT_OF_RANGE of a consumer whose position is before the start of the log, or beyond its end. */
+/** The OFFSET_OUT_OF_RANGE of a consumer whose position is before deleted records, or beyond the end of the log. */
 export class PositionLostError extends MoldauError {
-  /** Number of offsets between the position and the log. Markers of transactions and aborted records count too. */
+  /** Number of offsets between the position and the nearest offset. Markers of transactions and aborted records count too. */
   readonly lostCount: bigint;
-  /** The start or the end of the log, where reading can go on. */
+  /** Where reading can go on: after the deleted records, or at the end of the log. */
   readonly nearestOffset: bigint;
 
   constructor(

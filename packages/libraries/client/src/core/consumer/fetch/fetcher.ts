@@ -11,7 +11,7 @@ import { EARLIEST, LATEST, listOffsets } from '../../cluster/list-offsets.ts';
 import type { Suspects } from '../../cluster/lookout.ts';
 import { FetchStream } from './fetch-stream.ts';
 import type { HistoryCheck } from './history-check.ts';
-import { deletionsMissed, positionLost } from './lost-positions.ts';
+import { deletionsMissed, jobsMissed, positionLost } from './lost-positions.ts';
 import { type PartitionReader, splitOrNothing } from './partition-reader.ts';
 import type { OnOffsetOutOfRange, StartFrom } from './start-position.ts';
 
@@ -421,7 +421,7 @@ export class Fetcher {
     const { reader } = state;
     const history = this.#options.history?.(reader);
     if (history === undefined)
-      return push.records.length === 0 || (this.#isSameLog(state, topicId) && this.#hasAllDeletions(state, push));
+      return push.records.length === 0 || (this.#isSameLog(state, topicId) && this.#hasMissedNothing(state, push));
     const batches = splitOrNothing(push.records)?.map(({ header }) => header) ?? [];
     const verdict = history.admit({
       topicId,
@@ -440,16 +440,17 @@ export class Fetcher {
     return this.#options.history === undefined && this.#options.onOffsetOutOfRange === 'fail';
   }
 
-  /** Fails a reader if compaction has dropped tombstones that it has not read, and may need. */
-  #hasAllDeletions(state: FetchState, { purge }: FetchPush): boolean {
+  /** Fails a reader if the log has dropped tombstones or finished jobs that it has not read, and may need. */
+  #hasMissedNothing(state: FetchState, { purge }: FetchPush): boolean {
     if (purge === undefined || !this.#checksDeletions) return true;
     const { reader } = state;
     const { topic, partition, receiveOffset: offset, cleanOffset } = reader;
-    if (continuesHistory({ position: offset, cleanOffset }, purge)) {
+    if (continuesHistory({ position: offset, cleanOffset }, { ...purge, purgeOffset: purge.lossOffset })) {
       reader.cleanOffset = cleanOffsetAfterRead(reader, purge);
       return true;
     }
-    this.#fail(state, deletionsMissed({ topic, partition, offset, group: this.#options.group }, purge.purgeOffset));
+    const missed = purge.isThinned ? jobsMissed : deletionsMissed;
+    this.#fail(state, missed({ topic, partition, offset, group: this.#options.group }, purge.lossOffset));
     return false;
   }
 

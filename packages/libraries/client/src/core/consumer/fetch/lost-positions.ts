@@ -39,15 +39,32 @@ export async function positionLost(
   return new PositionLostError(`${reader} ${loss}. To go on without them, ${remedy}`, details);
 }
 
+/** For a log from which retention has removed finished jobs. Its start has stayed at an unfinished one. */
+export function jobsMissed({ topic, partition, offset, group }: Position, lossOffset: Offset): PositionLostError {
+  const count = lossOffset - offset;
+  const reader = group === undefined ? 'the consumer' : `group ${group}`;
+  const remedy =
+    group === undefined
+      ? `read from offset ${lossOffset}`
+      : `stop the group and run "moldau group seek ${group} --topics ${topic}:${partition} --to ${lossOffset}"`;
+  const message = `${reader} has lost ${counted(count, 'record')} of ${topic}/${partition}: it is at offset ${offset}, and retention has deleted all before offset ${lossOffset}, except unfinished jobs of queues. To go on without them, ${remedy}`;
+  return new PositionLostError(message, {
+    topic,
+    partition,
+    lostCount: BigInt(count),
+    nearestOffset: BigInt(lossOffset),
+  });
+}
+
 export function deletionsMissed(
   { topic, partition, offset, group }: Position,
-  purgeOffset: Offset,
+  lossOffset: Offset,
 ): MissedDeletionsError {
   const reader = group === undefined ? 'the consumer' : `group ${group}`;
   const remedy =
     group === undefined
       ? 'read the partition from its start'
       : `run "moldau group seek ${group} --topics ${topic} --to start" while the group is stopped`;
-  const message = `${reader} may have missed deletions in ${topic}/${partition}: it is at offset ${offset}, and compaction has dropped tombstones or markers up to offset ${purgeOffset}. Discard what was built from these records, and ${remedy}. A larger delete.retention.ms prevents this`;
+  const message = `${reader} may have missed deletions in ${topic}/${partition}: it is at offset ${offset}, and compaction has dropped tombstones up to offset ${lossOffset}. Discard what was built from these records, and ${remedy}. A larger delete.retention.ms prevents this`;
   return new MissedDeletionsError(message, { topic, partition });
 }
