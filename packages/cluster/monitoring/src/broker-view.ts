@@ -28,7 +28,7 @@ export interface BrokerView {
   readonly groups: Groups;
   readonly transactions: { readonly shards: Iterable<TransactionShard> };
   /** Counts the jobs of the queues whose state this broker coordinates. */
-  readonly queues: () => Promise<readonly QueuePartition[]>;
+  readonly queues: () => Promise<readonly CountedQueue[]>;
   /** Returns how many partitions of the topic of share state this broker has loaded. */
   readonly queueShards: () => number;
   /**
@@ -41,6 +41,12 @@ export interface BrokerView {
   readonly strays: { problems(): readonly ClusterProblem[] };
   /** The uploads of the partitions that this broker leads. */
   readonly tiering: { problems(): readonly ClusterProblem[] };
+}
+
+/** A partition of a share group, with the counts of its leader. */
+export interface CountedQueue extends QueuePartition {
+  /** The part of `counts.deleted` that the coordinator has stored. */
+  readonly storedDeleted: number;
 }
 
 /** The connections to the controllers. */

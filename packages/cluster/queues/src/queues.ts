@@ -49,7 +49,12 @@ import { ShareSessions } from './delivery/share-sessions.ts';
 import type { ShareStart } from './delivery/state-writer.ts';
 import { JobDeduplication } from './ids/job-deduplication.ts';
 import { JobSearch } from './ids/job-search.ts';
-import { countedQueues, type PartitionToCount, withCounts } from './inspection/coordinated-queues.ts';
+import {
+  type CountedQueue,
+  countedQueues,
+  type PartitionToCount,
+  withCounts,
+} from './inspection/coordinated-queues.ts';
 import { CountCaches } from './inspection/count-cache.ts';
 import { fullQueueProblems } from './inspection/full-queue-problems.ts';
 import { checkNotMirrored, storedQueue } from './inspection/job-checks.ts';
@@ -212,7 +217,7 @@ export class Queues {
   describe(
     purpose: 'request' | 'sample',
     isWanted: (queue: PartitionToCount) => boolean = () => true,
-  ): Promise<QueuePartition[]> {
+  ): Promise<CountedQueue[]> {
     return withCounts(this.#broker, countedQueues(this.#coordinator, this.#broker).filter(isWanted), purpose);
   }
 

@@ -1,4 +1,4 @@
-import { type Client, string } from '@moldau/client';
+import { type Client, createClient, string } from '@moldau/client';
 import { expect, test } from 'vitest';
 import { type Cluster, startCluster } from '../src/index.ts';
 
@@ -107,4 +107,35 @@ test('idle groups: a stopped group is warned, told what it has lost, and at last
   await pass(cluster, 24);
   await soon().toEqual([]);
   await soon({ groupId: 'billing' }).toEqual(['group billing has lost up to 4 records of orders']);
+});
+
+test('idle groups: a worker over kafka:// is warned, and told what it has lost, also after a restart', async () => {
+  await using cluster = await startCluster({
+    topics: [{ name: 'mails', partitions: 1 }],
+    settings: { 'series.step.ms': 1_000 },
+  });
+  const client = cluster.client();
+  const send = (value: string) => client.producer(CODECS).send('mails', { value, timestamp: cluster.clock.now() });
+  const work = async (job: string): Promise<void> => {
+    await send(job);
+    const done: unknown[] = [];
+    await using overKafka = createClient({ bootstrap: cluster.kafka.map((address) => `kafka://${address}`) });
+    await using _worker = overKafka.worker('mails', { group: 'mailers', ...CODECS }, (each) => done.push(each.value));
+    await expect.poll(() => done, { timeout: 30_000 }).toEqual([job]);
+  };
+  const told = async () =>
+    (await client.admin().diagnose({ groupId: 'mailers' })).problems.filter(({ kind }) => kind.startsWith('group-'));
+  const soon = () => expect.poll(told, { timeout: 30_000 });
+  await work('first');
+  await send('while stopped');
+  await pass(cluster, 6);
+  await soon().toMatchObject([{ summary: 'queue mailers will soon lose jobs of mails' }]);
+  await pass(cluster, 10);
+  const lost = { kind: 'group-lost-records', summary: 'queue mailers has lost up to 1 job of mails' };
+  await soon().toMatchObject([lost]);
+  await cluster.stop(1);
+  await cluster.start(1);
+  await soon().toMatchObject([lost]);
+  await work('last');
+  await soon().toMatchObject([{ ...lost, severity: 'warning' }]);
 });

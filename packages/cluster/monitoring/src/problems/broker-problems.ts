@@ -59,9 +59,9 @@ export class BrokerProblems {
   constructor(parts: WatchedParts) {
     this.#parts = parts;
     this.#own = new OwnFindings(parts);
-    parts.series.onStep(({ lag }) => {
+    parts.series.onStep((measured) => {
       this.#ofSeries = undefined;
-      this.#own.step(lag).catch(parts.ports.stopProcess);
+      this.#own.step(measured).catch(parts.ports.stopProcess);
     });
   }
 

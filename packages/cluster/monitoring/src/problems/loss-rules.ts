@@ -12,7 +12,7 @@ import { EXPIRING_SHARE, NO_RECORD } from '../lag/lag-protocol.ts';
 import type { GroupFacts, Late, WatchedPosition } from './group-facts.ts';
 
 /** Time for which a loss is reported after the group has gone on. */
-const REMEMBERED_MS = 86_400_000;
+export const REMEMBERED_MS = 86_400_000;
 
 /** A group in one partition at one check. */
 interface Place {
@@ -83,7 +83,7 @@ export class LossRules {
     const count = lost + (this.#skipped?.count ?? 0);
     const unused = activity.members.length === 0 ? '; if it is no longer used, run `moldau group delete GROUP`' : '';
     if (count > 0) {
-      const goOn = lost > 0 ? ', and let the group go on with `moldau group seek GROUP --to earliest`' : '';
+      const goOn = lost > 0 ? ', and let the group go on with `moldau group seek GROUP --shift-by 0 --nearest`' : '';
       return problemOf('group-lost-records', {
         ...about([...where((place) => place.lost > 0), ...(this.#skipped?.partitions ?? [])]),
         // The count is of offsets, which include markers of transactions and aborted records.
@@ -109,8 +109,9 @@ function firstUnread(
   start: Offset,
   known: Place | undefined,
 ): Offset {
-  // A consumer that has read everything often stays before a marker. Once it is deleted, nothing shows what it was.
-  const first = known?.offset === offset ? known.unread : start === offset + 1 ? start : offset;
+  // Some clients stay before a marker when they have read everything. Once it is deleted, nothing shows what it was, so
+  // an offset counts as a record unless an earlier check has found none there.
+  const first = known?.offset === offset ? known.unread : offset;
   return timestampMs === NO_RECORD && start <= first ? Math.max(first, offset + lag) : first;
 }
 

@@ -1,14 +1,14 @@
 import { counted, getOrCreate, type Offset, type Ports, type ProducerId } from '@moldau/base';
 import { OFFSETS_TOPIC, TRANSACTIONS_TOPIC } from '@moldau/coordinators';
-import { bySeverity, normalWaitMs, topicByName } from '@moldau/metadata';
+import { bySeverity, normalWaitMs, topicByName, topicConfig } from '@moldau/metadata';
 import type { BlockedPartition, Findings, FindTransactionsResponse } from '@moldau/proto';
 import type { BrokerView, Replica } from '../broker-view.ts';
-import type { MeasuredLag } from '../lag/group-lag.ts';
 import type { ReportsView } from '../reports/broker-reports.ts';
-import type { SeriesView } from '../series/series-view.ts';
+import type { OwnMeasurements, SeriesView } from '../series/series-view.ts';
 import type { BrokerTimeline } from '../timeline/broker-timeline.ts';
 import { DiskRules, type TopicOnDisk } from './disk-rules.ts';
 import { GroupWatch } from './group-watch.ts';
+import { JobLossRules } from './job-loss-rules.ts';
 import { stalledDiskProblems } from './stalled-disks.ts';
 
 /** Maximum number of problems, notes or blocked partitions of one kind that a broker returns. */
@@ -51,6 +51,7 @@ export interface WatchedParts {
 export class OwnFindings {
   readonly #parts: WatchedParts;
   readonly #groups: GroupWatch;
+  readonly #jobLosses = new JobLossRules();
   #disks = new Map<string, DiskRules>();
   /** The first offset of the oldest open transaction of each partition, and when it was first seen. */
   #open = new Map<Replica, { readonly offset: Offset; readonly seenMs: number }>();
@@ -68,10 +69,12 @@ export class OwnFindings {
     });
   }
 
-  async step(lag: MeasuredLag): Promise<void> {
+  async step({ lag, queues }: OwnMeasurements): Promise<void> {
     const { ports, broker } = this.#parts;
     const nowMs = ports.clock.nowMs();
     this.#stepDisks();
+    const configOf = (topic: string) => topicConfig(broker.image(), topic);
+    this.#jobLosses.step({ queues, nowMs, wallMs: ports.clock.wallMs(), configOf });
     const before = this.#open;
     this.#open = new Map();
     for (const partition of broker.replicas.led()) {
@@ -103,7 +106,8 @@ export class OwnFindings {
     const { ports, broker, series } = this.#parts;
     const { rules } = this.#groups;
     const groups = groupId === '' ? [...rules.values()] : [rules.get(groupId) ?? []].flat();
-    const problems = groups.flatMap((each) => each.problems).sort(bySeverity);
+    const ofJobs = this.#jobLosses.problems.filter(({ subject }) => groupId === '' || subject?.name === groupId);
+    const problems = [...groups.flatMap((each) => each.problems), ...ofJobs].sort(bySeverity);
     const blocked = this.#blocked();
     const undecided = groups.filter((each) => each.isUndecided && each.problems.length === 0).length;
     const last = this.#last;

@@ -1,5 +1,5 @@
 import type { SeriesFilter, SeriesMeasure, SeriesScope, SeriesSet } from '@moldau/base';
-import type { QueuePartition } from '@moldau/proto';
+import type { CountedQueue } from '../broker-view.ts';
 import type { MeasuredLag } from '../lag/group-lag.ts';
 
 /** Access to the last hour of the cluster's series, for the other parts of monitoring. */
@@ -21,7 +21,7 @@ export interface OwnMeasurements {
   /** The lag of the groups that the broker coordinates. */
   readonly lag: MeasuredLag;
   /** The counts of the queue partitions whose state the broker coordinates, also of queues without members. */
-  readonly queues: readonly QueuePartition[];
+  readonly queues: readonly CountedQueue[];
 }
 
 export interface SourceRow {

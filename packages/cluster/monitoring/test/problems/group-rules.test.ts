@@ -224,7 +224,12 @@ test.each<[string, Story, string[]]>([
   ],
   ['an operator who accepts the loss', (at) => ({ offset: at < 20 ? 3 : 10, end: 19, start: 10, ...idleFor(16) }), []],
   ['a group that deletes what it has read', (at) => ({ offset: at, end: at + 5, start: at, expiringEnd: at }), []],
-  ['a deleted marker', () => ({ offset: 3, end: 4, start: 4, timestampMs: NO_RECORD }), []],
+  ['a deleted marker', (at) => ({ offset: 3, end: 4, start: at < 20 ? 0 : 4, timestampMs: NO_RECORD }), []],
+  [
+    'one offset that was deleted before the first check',
+    () => ({ offset: 3, end: 4, start: 4, timestampMs: NO_RECORD }),
+    ['group g has lost up to 1 record of t'],
+  ],
   ['deleted aborted records', (at) => ({ offset: 3, end: 9, start: at < 20 ? 0 : 9, timestampMs: NO_RECORD }), []],
   [
     'one record that was seen waiting',

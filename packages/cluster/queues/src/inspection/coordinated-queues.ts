@@ -39,6 +39,12 @@ interface StoredPartition {
 /** A share partition to count. That of a declared queue may have no state yet. */
 export type PartitionToCount = Omit<StoredPartition, 'state'> & Partial<StoredPartition>;
 
+/** A share partition with the counts of its leader. */
+export interface CountedQueue extends QueuePartition {
+  /** The part of `counts.deleted` that the coordinator has stored. */
+  readonly storedDeleted: number;
+}
+
 /** Returns the partitions of queues whose state this broker has loaded. */
 export function coordinatedQueues(coordinator: ShareStateCoordinator, image: ClusterImage): StoredPartition[] {
   return [...coordinator.shards]
@@ -79,9 +85,9 @@ export async function withCounts(
   { clock, logger, image, states }: BrokerView,
   queued: readonly PartitionToCount[],
   purpose: 'request' | 'sample',
-): Promise<QueuePartition[]> {
+): Promise<CountedQueue[]> {
   const startedMs = clock.nowMs();
-  const partitions: QueuePartition[] = [];
+  const partitions: CountedQueue[] = [];
   const open = queued.values();
   const countRest = async (): Promise<void> => {
     for (const { key, topic, state } of open) {
@@ -93,16 +99,22 @@ export async function withCounts(
           ? { readMs: 0, sampleMs: Math.max(1, SAMPLE_READ_MS_MAX - elapsedMs) }
           : { readMs: Math.max(0, READ_MS_MAX - elapsedMs), sampleMs: undefined };
       const leaderEpoch = partitionOf(image(), key.topicId, key.partition)?.leaderEpoch ?? 0;
+      let storedDeleted = 0;
       let counts: QueuePartition['counts'];
       try {
-        if (elapsedMs < ASK_MS_MAX) counts = await states.count(key, state?.valueFor(leaderEpoch) ?? NO_STATE, times);
+        if (elapsedMs < ASK_MS_MAX) {
+          const stored = state?.valueFor(leaderEpoch) ?? NO_STATE;
+          storedDeleted = stored.totals?.deleted ?? 0;
+          counts = await states.count(key, stored, times);
+        }
       } catch (err) {
         if (!(err instanceof RequestError)) throw err;
         logger.debug('the records of a share group were not counted', { ...described, err });
       }
       const { isOrderedByKey, isPaused, rateLimit, rateWindowMs } = shareGroupConfig(image(), key.groupId);
       const isDeclared = topicConfig(image(), topic).queueGroups.includes(key.groupId);
-      partitions.push({ ...described, counts, isDeclared, isOrderedByKey, isPaused, rateLimit, rateWindowMs });
+      const rules = { isDeclared, isOrderedByKey, isPaused, rateLimit, rateWindowMs };
+      partitions.push({ ...described, ...rules, counts, storedDeleted });
     }
   };
   await Promise.all(Array.from({ length: CALLS_MAX }, countRest));
