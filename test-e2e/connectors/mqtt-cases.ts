@@ -237,6 +237,14 @@ describe.skipIf(debian.missing !== undefined)('with Mosquitto', () => {
     expect(next.offsets.map(({ offset }) => offset)).toEqual([{ exists: true }]);
   });
 
+  test('MqttSource: reports a session that was lost before its first message', async () => {
+    await using source = await subscribed();
+    await until('the offset is stored', () => source.readFor(5).then(() => source.offsets.length > 0));
+    await source.stop();
+    publish('a', '1', '-s', '-i', `moldau-${own}`);
+    await stopsAtGap(source, 'no longer has the session');
+  });
+
   test('MqttSource: resumes without repeating retained messages', async () => {
     publish('a', 'old', '-s', '-r');
     await using source = await subscribed();

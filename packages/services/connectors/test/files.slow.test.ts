@@ -207,6 +207,40 @@ test.each([
   expect(driver.status.warnings).toEqual(warnings);
 });
 
+/** Reads `one` from a file, and rotates it as logrotate does with `compress`. Returns the source, stopped. */
+async function afterCompression(next: string | undefined): Promise<ReturnType<typeof source>> {
+  writeFileSync(file, 'one\n');
+  utimesSync(file, 1, 1);
+  const { driver, read } = source();
+  await read(1);
+  renameSync(file, `${file}.1`);
+  if (next !== undefined) writeFileSync(file, next);
+  writeFileSync(`${file}.1.gz`, 'compressed');
+  utimesSync(`${file}.1.gz`, 1, 1);
+  rmSync(`${file}.1`);
+  const committed = () => driver.readFor(10).then(() => driver.offsets[0]?.offset);
+  await expect.poll(committed, { timeout: 20_000 }).toMatchObject({ ended: true });
+  await driver.stop();
+  return { driver, read };
+}
+
+test.each([
+  ['is missing', undefined, 'two'],
+  ['is empty', '', 'two'],
+  ['has no whole line', 'and ', 'and two'],
+])('FileSource: sees no gap after a file that it has read to its end, while the next one %s', async (_, next, line) => {
+  const { read } = await afterCompression(next);
+  appendFileSync(file, 'two\n');
+  expect(await read(1)).toEqual([line]);
+});
+
+test('FileSource: stops at a file that was compressed unread, after one that it has read to its end', async () => {
+  const { read } = await afterCompression('');
+  renameSync(`${file}.1.gz`, `${file}.2.gz`);
+  writeFileSync(`${file}.1.gz`, 'unread');
+  await expect(read(1)).rejects.toThrow('"a.log.1.gz" is compressed');
+});
+
 test('FileSource: stops each time that its file is overwritten', async () => {
   writeFileSync(file, 'one\n');
   const first = source();

@@ -22,6 +22,10 @@ export type FileOffset = {
   readonly modified?: number;
   /** The position is within a line that was rejected for its length. */
   readonly skipping?: boolean;
+  /** The file was read to its end after it was replaced or deleted, so its absence is no gap. */
+  readonly ended?: boolean;
+  /** When the file was created, in Unix ms. It is stored with `ended`. */
+  readonly created?: number;
 };
 
 /** Returns the hash for the position that is at `end` in `bytes`. */

@@ -102,9 +102,9 @@ export const fileSource: SourceConnector = defineSource({
           [config.file, offset.position, offset.hash, offset.modified],
           `The file ${JSON.stringify(config.file)} was truncated or replaced. ${lost}`,
         );
-        stopAtGaps(context, [gap]);
-        const { modified = Number.POSITIVE_INFINITY } = offset;
-        offset = await startAfter(context, path, { mtimeMs: modified, birthtimeMs: modified });
+        if (offset.ended !== true) stopAtGaps(context, [gap]);
+        const { modified = Number.POSITIVE_INFINITY, created = modified } = offset;
+        offset = await startAfter(context, path, { mtimeMs: modified, birthtimeMs: created });
       } else {
         try {
           offset = yield* follow(context, handle, continued === undefined ? START : offset);
@@ -132,7 +132,7 @@ async function* follow(
     // A writer keeps to the old file until it has written to the new one. So this must be known before the last read.
     const successor = await successorOf(handle, path);
     const isFinal = typeof successor === 'object' && successor.size > 0;
-    const { mtimeMs: modified, nlink, size } = await handle.stat();
+    const { mtimeMs: modified, birthtimeMs: created, nlink, size } = await handle.stat();
     // An editor saves a longer text as a new file, and deletes the old one.
     if (isFinal && nlink === 0 && (await continuesAtOffset(path, offset))) return offset;
     if (size !== still.size) still = { size, sinceMs: performance.now(), isWarned: false };
@@ -154,6 +154,12 @@ async function* follow(
         ...(skipping && { skipping }),
       };
       yield { records, offsets: [{ partition: { filename: file }, offset }] };
+    }
+    // The next file may have no line for days, and until then the offset stays in this one.
+    const ended = (isFinal || nlink === 0) && size > 0 && offset.position >= size;
+    if (ended !== (offset.ended === true)) {
+      offset = { ...offset, modified, created, ended };
+      yield { records: [], offsets: [{ partition: { filename: file }, offset }] };
     }
     if (isFinal && isAtEnd) return await startAfter(context, path, await handle.stat());
     // What is left may be only the LF of a CRLF whose line was read, in UTF-16 with a zero byte.

@@ -149,6 +149,8 @@ async function* readConnection(context: SourceContext<Config>, { ids, clients }:
     context.logger.info('mqtt_source.subscribed', { isSessionResumed });
     // The new session has its subscriptions, and collects messages until the gap is accepted.
     if (gap !== undefined) throw new Error(gap.what);
+    // The session can be lost before its first message too, so its offset does not wait for one.
+    if (offsets.length > 0) inbox.flush();
   };
   try {
     context.setNote('waiting for the MQTT broker to accept the connection');

@@ -2,6 +2,7 @@
 export class Inbox<T> {
   readonly #signal: AbortSignal;
   readonly #items: T[] = [];
+  #isDue = false;
   #failure: Error | undefined;
   #wake: (() => void) | undefined;
 
@@ -11,6 +12,12 @@ export class Inbox<T> {
 
   add(item: T): void {
     this.#items.push(item);
+    this.flush();
+  }
+
+  /** Gives the loop a batch, which may be empty. */
+  flush(): void {
+    this.#isDue = true;
     this.#wake?.();
   }
 
@@ -26,8 +33,10 @@ export class Inbox<T> {
     this.#signal.addEventListener('abort', wake);
     try {
       while (!this.#signal.aborted) {
-        if (this.#items.length > 0) yield this.#items.splice(0);
-        else if (this.#failure !== undefined) throw this.#failure;
+        if (this.#isDue) {
+          this.#isDue = false;
+          yield this.#items.splice(0);
+        } else if (this.#failure !== undefined) throw this.#failure;
         else {
           await new Promise<void>((resolve) => {
             // What arrives in one turn becomes one batch.
