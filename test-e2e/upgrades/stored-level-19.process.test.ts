@@ -48,5 +48,5 @@ test('stored node: a directory of level 19 opens with the owners of its users, a
     headers: { 'content-type': 'application/json' },
     body: JSON.stringify(CONNECTOR),
   });
-  expect(await validated.json()).toMatchObject({ unchanged_secrets: ['http.token'] });
+  expect(await validated.json()).toMatchObject({ unchanged_secrets: ['http.url', 'http.token'] });
 });

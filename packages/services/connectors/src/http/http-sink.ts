@@ -17,7 +17,10 @@ const FORMATS = {
 };
 
 const CONFIG = {
-  'http.url': field.string({ doc: 'Where the requests go.', check: checkUrl('https', 'http') }),
+  'http.url': field.password({
+    doc: 'Where the requests go. It counts as a password, because the path of a webhook is often its secret.',
+    check: checkUrl('https', 'http'),
+  }),
   'http.method': field.choice(['POST', 'PUT', 'PATCH'], { default: 'POST', doc: 'The method of the requests.' }),
   'http.headers': field.password({
     default: '',
