@@ -143,7 +143,7 @@ export function sqlCases(product: Product, fixture: () => SqlFixture): void {
     await task.restart();
     await task.put(numbered('once', range(10, 12)));
     expect(await text('SELECT id FROM once ORDER BY id')).toEqual(range(0, 12).map(String));
-    expect(await text("SELECT * FROM moldau_connect_offsets WHERE topic = 'once'")).toEqual(['test|once|0|12|null']);
+    expect(await text("SELECT * FROM moldau_connect_offsets WHERE topic = 'once'")).toEqual(['test|once|0|12|none']);
   });
 
   test('SqlSink: stores epochs in a table of an earlier version, and sets its offset back once', async () => {
@@ -156,10 +156,10 @@ export function sqlCases(product: Product, fixture: () => SqlFixture): void {
     const stored = () => text('SELECT * FROM rewound_offsets');
     await using task = sink(config);
     await task.put(numbered('rewound', [0, 1]));
-    expect(await stored()).toEqual(['test|rewound|0|2|null']);
+    expect(await stored()).toEqual(['test|rewound|0|2|none']);
     task.epoch = { topicId: 'id', leaderEpoch: 3 };
     await task.put(numbered('rewound', [2, 3]));
-    expect(await stored()).toEqual(['test|rewound|0|4|4 3 id']);
+    expect(await stored()).toEqual(['test|rewound|0|4|4 03 id']);
     await using zombie = sink(config);
     await zombie.put(numbered('rewound', [0, 1, 2, 3]));
     const from = { topic: 'rewound', partition: 0, offset: 2n };
@@ -167,7 +167,7 @@ export function sqlCases(product: Product, fixture: () => SqlFixture): void {
     task.epoch = { topicId: 'id', leaderEpoch: 4 };
     await task.put(numbered('rewound', [4, 5]));
     await zombie.truncate(from);
-    expect(await stored()).toEqual(['test|rewound|0|4|4 4 id']);
+    expect(await stored()).toEqual(['test|rewound|0|4|4 04 id']);
     expect(await text('SELECT id FROM rewound ORDER BY id')).toEqual(range(0, 6).map(String));
   });
 

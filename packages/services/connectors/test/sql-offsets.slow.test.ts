@@ -90,6 +90,17 @@ test('SqlSink: inserts each record once, and again only if an operator moves its
   await whileStopped(() => call('DELETE', 'offsets'));
   await expectRows(1, 2, 3, -4);
 
+  // This is what 0.3.0 has left of a sink that was stopped for a week: its row, and no group.
+  await whileStopped(async () => {
+    const [topic] = await admin.describeTopics(['payments']);
+    database.prepare('UPDATE moldau_connect_offsets SET leader_epoch = ?').run(`4 0 ${topic?.topicId}`);
+    await admin.deleteGroup(GROUP);
+    await send(40);
+  });
+  await expectRows(40);
+  await whileStopped(() => call('DELETE', 'offsets'));
+  await expectRows(1, 2, 3, -4, 40);
+
   await whileStopped(async () => {
     await admin.deleteTopics(['payments']);
     await expect.poll(() => admin.listTopics(), WAIT).not.toContain('payments');

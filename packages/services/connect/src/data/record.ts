@@ -39,6 +39,8 @@ export interface RecordEpoch {
 /** The offset after a record, as a sink stores it, with the epoch of that record. */
 export interface StoredOffset extends Origin {
   readonly epoch?: RecordEpoch | undefined;
+  /** Whether a worker before 0.4 has stored it. Its group's offset could expire, so a missing one is no reset. Default: false. */
+  readonly outlastsGroup?: boolean;
 }
 
 export interface SinkRecord extends ConnectRecord {

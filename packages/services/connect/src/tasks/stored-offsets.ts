@@ -26,10 +26,11 @@ export function startOf(
   commit: Commit | undefined,
   { topicId, canForget }: { readonly topicId: string; readonly canForget: boolean },
 ): 'stored' | 'group' | 'outdated' {
-  // Only a reset, or the deletion of the topic, removes an offset of the group.
-  if (!isByTask(commit)) return canForget ? 'outdated' : 'stored';
   // After a forced failover the mirror has new records at offsets that the sink has stored.
   if (canForget && stored.epoch !== undefined && stored.epoch.topicId !== topicId) return 'outdated';
+  if (commit?.offset === undefined && stored.outlastsGroup === true) return 'stored';
+  // Only a reset, or the deletion of the topic, removes an offset of the group.
+  if (!isByTask(commit)) return canForget ? 'outdated' : 'stored';
   if (stored.offset >= commit.offset) return 'stored';
   const [, named] = / offset=(\d+)/.exec(commit.metadata) ?? [];
   // A worker of 0.3.0 may have gone on without storing offsets.

@@ -21,6 +21,14 @@ test('stored offsets: one of another cluster does not count', () => {
   expect(startOf(STORED, commit(3n, commitMetadata(3n)), { topicId: 'mirror', canForget: true })).toBe('outdated');
 });
 
+test.each([
+  ["the group's has expired", undefined, 'id', 'stored'],
+  ['an operator has set one', commit(3n, '', -1), 'id', 'outdated'],
+  ['the topic is new', undefined, 'new', 'outdated'],
+])('stored offsets: whether one of an older worker counts if %s', (_, given, topicId, expected) => {
+  expect(startOf({ ...STORED, outlastsGroup: true }, given, { topicId, canForget: true })).toBe(expected);
+});
+
 test('stored offsets: a sink that cannot forget them continues there after a reset', () => {
   expect(startOf(STORED, undefined, { topicId: 'id', canForget: false })).toBe('stored');
 });

@@ -13,6 +13,8 @@ const KEY_COUNT = 3;
  * while both offsets are the same.
  */
 const EPOCH_COLUMN = 'leader_epoch';
+/** Versions before 0.4 write neither `none` for an unknown epoch, nor a zero before a known one. They can read both. */
+const SINCE_0_4 = /^(none|\d+ 0\d)/;
 
 type RowField = { readonly name: string; readonly kind: Kind; readonly cell: Cell };
 
@@ -78,7 +80,8 @@ export class SinkOffsets {
     return rows.map(([topic, id, offset, text]) => {
       const [, at, leaderEpoch, topicId = ''] = /^(\d+) (\d{1,9}) (\S*)$/.exec(String(text)) ?? [];
       const epoch = at === String(offset) ? { topicId, leaderEpoch: Number(leaderEpoch) } : undefined;
-      return { topic: String(topic), partition: Number(id), offset: BigInt(String(offset)), epoch };
+      const stored = { topic: String(topic), partition: Number(id), offset: BigInt(String(offset)), epoch };
+      return SINCE_0_4.test(String(text)) ? stored : { ...stored, outlastsGroup: true };
     });
   }
 
@@ -162,7 +165,7 @@ export class SinkOffsets {
   }
 
   #fields({ topic, partition, offset, epoch }: StoredOffset): RowField[] {
-    const text = epoch === undefined ? null : `${offset} ${epoch.leaderEpoch} ${epoch.topicId}`;
+    const text = epoch === undefined ? 'none' : `${offset} 0${epoch.leaderEpoch} ${epoch.topicId}`;
     return [
       { name: 'connector', kind: 'string', cell: this.#connector },
       { name: 'topic', kind: 'string', cell: topic },
