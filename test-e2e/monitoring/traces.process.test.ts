@@ -109,7 +109,9 @@ test('channels: subscribers that come after the client get each operation, and m
   expect(headers).toEqual(['own=1', 'id=7']);
   expect(sent).toMatchObject([{ topic, isTombstone: false, result: { partition: 0, offset: 1n } }]);
   expect(received).toMatchObject([{ group: topic, messages: [{ value: 'before' }] }]);
-  expect(committed).toMatchObject([{ group: topic, offsets: [{ topic, partition: 0, offset: 1n }] }]);
+  expect(committed).toMatchObject(
+    [0n, 1n].map((offset) => ({ group: topic, offsets: [{ topic, partition: 0, offset }] })),
+  );
   expect(processed).toMatchObject([{ group: topic, message: { value: 'after' } }]);
   expect(exporter.getFinishedSpans()).toEqual([]);
 });

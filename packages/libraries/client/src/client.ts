@@ -32,6 +32,7 @@ import { Credentials } from './core/cluster/security/credentials.ts';
 import { type ClientSecurity, checkSecurity } from './core/cluster/security/security-options.ts';
 import { Standby } from './core/cluster/standby.ts';
 import { type Failover, type StandbyOptions, standbyAddresses } from './core/cluster/standby-options.ts';
+import { TransactionFailures } from './core/cluster/transaction-failures.ts';
 import { Consumer } from './core/consumer/consumer.ts';
 import type { ConsumerOptions } from './core/consumer/consumer-options.ts';
 import type { ConsumerOwner } from './core/consumer/consumer-ties.ts';
@@ -219,7 +220,7 @@ export class Client {
       calls: this.#calls,
       standby,
       ownCommits: new OwnCommits(ports),
-      onTransactionFailed: new Set(),
+      transactionFailures: new TransactionFailures(),
       deniedTopics: new DeniedTopics(ports.clock),
       isKafka: this.#isKafka,
     };

@@ -24,16 +24,16 @@ async function withGroups(): Promise<RealCluster> {
   return cluster;
 }
 
-/** As {@link withGroups}, and `busy` has a member that commits nothing. */
+/** As {@link withGroups}, and `busy` has a member that commits nothing, not even the start of partition 1. */
 async function withMember(): Promise<{ cluster: RealCluster; memberId: string }> {
   const cluster = await withGroups();
   const consumer = cluster.client.consumer({
     group: 'busy',
     topics: ['orders'],
-    autoOffsetReset: 'earliest',
+    autoOffsetReset: 'none',
     autoCommit: false,
   });
-  await consumer.batches()[Symbol.asyncIterator]().next();
+  await consumer.start();
   const { members } = await cluster.admin.describeGroup('busy');
   return { cluster, memberId: members[0]?.memberId ?? '' };
 }

@@ -50,6 +50,8 @@ export class Membership {
       group: applicationId,
       topics: [...this.#subtopologies.keys()],
       autoCommit: false,
+      // Each task seeks to its start, and commits it.
+      autoOffsetReset: 'none',
       onOffsetOutOfRange: settings.onOffsetOutOfRange,
       history: hooks.history,
       sessionTimeoutMs,

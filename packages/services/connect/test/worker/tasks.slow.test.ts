@@ -129,6 +129,19 @@ describe.concurrent('sink task', () => {
     ]);
   });
 
+  test('its offsets begin with the assignment, and follow an aborted transaction', async () => {
+    await cluster.createTopic('quiet', { partitions: 1 });
+    await rig.put('quiet', { ...sink, topics: 'quiet' });
+    await rig.offsets('quiet', { kafka_offset: 0 });
+    await using producer = client.producer({ transactionalId: 'quiet', value: string() });
+    const aborted = producer.transaction(async (open) => {
+      await open.send('quiet', { value: 'never' });
+      throw new Error('declined');
+    });
+    await expect(aborted).rejects.toThrow('declined');
+    await rig.offsets('quiet', { kafka_offset: 2 });
+  });
+
   test('it retries, drops, sends dead letters with their reason, and starts again after an outage', async () => {
     await write(client, 'd-1', '"outage"', '{', '"reject"', '"slow"', '"drop"');
     await write(client, 'not-d-1', '"other"');
@@ -230,7 +243,7 @@ describe.concurrent('sink task', () => {
     await write(client, 'f', 'reject');
     await rig.put('f', { ...sink, topics: 'f', ...deadLetters('f-dead') });
     expect((await rig.tasks('f', 'FAILED'))[0]?.trace).toContain('max.message.bytes');
-    await rig.offsets('f');
+    await rig.offsets('f', { kafka_offset: 0 });
   });
 
   test('it commits before it gives a partition to another member of its group', async () => {
@@ -239,7 +252,7 @@ describe.concurrent('sink task', () => {
     await Promise.all([0, 1].map((partition) => producer.send('i', { partition, value: 'x' })));
     await rig.put('i', { ...sink, topics: 'i', 'offset.flush.interval.ms': 1_000_000 });
     await eventually(() => expect(told('i')).toEqual(['i x', 'i x']));
-    await rig.offsets('i');
+    await rig.offsets('i', { kafka_offset: 0 }, { kafka_offset: 0 });
     await using other = client.consumer({ group: 'connect-i', topics: ['i'] });
     await other.start();
     await eventually(() => expect(told('i')).toEqual(['i x', 'i x', 'revoked']));

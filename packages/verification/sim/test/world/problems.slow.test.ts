@@ -224,7 +224,9 @@ test('problems: a consumer that hangs at its first record is found', async () =>
   await world.run(2_000);
   await world.write('t', 'first');
   await world.run(15_000);
-  expect((await world.diagnose()).problems).toMatchObject([{ cause: expect.stringContaining('never committed') }]);
+  expect((await world.diagnose()).problems).toMatchObject([
+    { cause: expect.stringContaining('commits no new offsets') },
+  ]);
 });
 
 test('problems: a poison job and a queue without workers are found, and a delayed job is none', async () => {

@@ -129,6 +129,6 @@ describe('the groups of an undeleted topic', () => {
     });
     await expect(world.settle(outcome)).rejects.toMatchObject({ code: 'PRODUCER_FENCED' });
     await world.settle(world.admin.undeleteTopic({ name: 't' }));
-    expect([await offsetsOf(world, 'g'), await world.pairs('other')]).toEqual([[], []]);
+    expect([await offsetsOf(world, 'g'), await world.pairs('other')]).toEqual([['t@0'], []]);
   });
 });

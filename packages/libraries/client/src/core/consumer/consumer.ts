@@ -850,7 +850,7 @@ export class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetCommitter
       }
       const message = this.#decode(reader, record, decoder);
       if (message === 'stop') break;
-      reader.pass(record);
+      reader.pass(record, message !== undefined);
       this.#lastBytes = record;
       if (message !== undefined) return message;
     }
@@ -868,7 +868,7 @@ export class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetCommitter
       assert(record !== undefined, 'a batch that has more shows it');
       const message = this.#decodeAfter(messages, reader, record);
       if (message === 'stop') break;
-      reader.pass(record);
+      reader.pass(record, message !== undefined);
       if (message !== undefined) messages.push(message);
     }
     const { topic, partition, positionEpoch: leaderEpoch } = reader;

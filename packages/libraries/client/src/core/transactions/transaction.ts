@@ -1,7 +1,7 @@
 import type { AbortSignalLike } from '@moldau/base';
 import { MoldauError } from '../base/errors.ts';
-import type { FailureListeners } from '../cluster/client-parts.ts';
 import type { OffsetAndMetadata } from '../cluster/coordinator/committed-offset.ts';
+import type { TransactionFailures } from '../cluster/transaction-failures.ts';
 import type { DelayOptions } from '../records/delays.ts';
 import type { ProducerRecord, RecordMetadata } from '../records/record.ts';
 import type { ByTopic, DeclaredTopic } from '../typed/typed-topic.ts';
@@ -22,8 +22,8 @@ export interface OffsetTransaction {
    * `aborted`, for each next transaction that cannot begin.
    */
   readonly onEnded: (listener: (outcome: TransactionOutcome) => void) => void;
-  /** The listeners to all failed transactions of the producer's client, which may not be the consumer's. */
-  readonly onFailed: FailureListeners;
+  /** The failed transactions of the producer's client, which may not be the consumer's. */
+  readonly failures: TransactionFailures;
   /** Asks the coordinator again to end the transaction. Resolves also if that fails. @throws MoldauError of the signal */
   readonly settle: (signal: AbortSignalLike) => Promise<void>;
 }

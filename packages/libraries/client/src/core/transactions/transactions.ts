@@ -120,7 +120,7 @@ export class Transactions<K, V> {
       await this.#prepare(open);
       return await this.#complete(work, open);
     } catch (error) {
-      for (const listener of this.#source.onTransactionFailed) listener(this.transactionalId);
+      this.#source.transactionFailures.failed(this.transactionalId);
       throw error;
     } finally {
       open.unlink();
@@ -273,7 +273,7 @@ export class Transactions<K, V> {
         },
         unanswered: () => this.#id.offsetsUnanswered(),
         onEnded: (listener) => this.#listeners.push(listener),
-        onFailed: this.#source.onTransactionFailed,
+        failures: this.#source.transactionFailures,
         settle: (signal) => this.#settle(signal),
       };
       await consumer.commitInTransaction(transaction, offsets, { signal: open });

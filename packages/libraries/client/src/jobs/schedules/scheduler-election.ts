@@ -143,6 +143,8 @@ export class SchedulerElection {
       group: topic,
       topics: [topic],
       autoCommit: false,
+      // The group stores no offsets.
+      autoOffsetReset: 'none',
       onOffsetOutOfRange: 'latest',
       sessionTimeoutMs: SESSION_TIMEOUT_MS,
       heartbeatIntervalMs: HEARTBEAT_INTERVAL_MS,

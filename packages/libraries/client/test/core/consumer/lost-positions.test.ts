@@ -30,6 +30,16 @@ describeOnCluster('lost positions', (cluster) => {
     expect(await valuesOf(client.consumer({ ...member, onOffsetOutOfRange: 'earliest' }), 1)).toEqual(['e']);
   });
 
+  test('a group without autoCommit notices a loss in a partition for which it has committed nothing', async () => {
+    const { client, member, deleteBefore } = await prepared();
+    const first = client.consumer({ ...member, autoCommit: false });
+    await first.start();
+    await first.close();
+    await deleteBefore(2n);
+    const next = client.consumer({ ...member, autoCommit: false });
+    await expect(valuesOf(next, 1)).rejects.toMatchObject({ lostCount: 2n });
+  });
+
   test('a position beyond the end names the end', async () => {
     const { client } = await prepared();
     const read = valuesOf(client.consumer({ assignments: [{ ...AT, from: 7n }] }), 1);

@@ -108,6 +108,7 @@ for (const [failing, isApart] of [
   ['a', false],
   ['b', false],
   ['c', false],
+  ['a', true],
   ['b', true],
 ] as const) {
   const whose = isApart ? 'another' : 'the same';

@@ -12,6 +12,8 @@ const CARRY_MS_MAX = 60_000;
 export interface AssignedReader {
   readonly reader: PartitionReader;
   readonly committed: Offset | undefined;
+  /** What the application has committed with that offset. */
+  readonly metadata?: string;
 }
 
 /**

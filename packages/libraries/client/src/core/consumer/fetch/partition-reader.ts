@@ -73,8 +73,8 @@ export class PartitionReader {
   paused = false;
   /** Whether delivery is stopped, because the partition was just assigned or is about to be given up. */
   withheld = false;
-  /** Whether delivery is stopped until the group has stored where it begins. */
-  isStartUnstored = false;
+  /** Whether delivery is stopped until the group has stored the position. */
+  isUnstored = false;
   /** The reader needs no tombstone below this offset. Undefined while it has read nothing that one could delete. */
   cleanOffset: Offset | undefined;
   /** Id of the topic. A topic that was created again under the same name has another id. */
@@ -87,7 +87,7 @@ export class PartitionReader {
   isUnchecked = false;
   /** The start that was asked for, until a record is delivered. */
   #askedStart: StartFrom | undefined;
-  /** No record lies between this offset and {@link position}. */
+  /** No delivered record lies between this offset and {@link position}. */
   #recordsEnd: Offset = 0;
   #positionEpoch: LeaderEpoch = -1;
   readonly #passedEpochs = new PassedEpochs();
@@ -170,8 +170,8 @@ export class PartitionReader {
   }
 
   /**
-   * Moves a place after the last delivered record over the markers and aborted records that follow it. A position before
-   * them would look like a loss once retention or compaction has removed them.
+   * Moves a place after the last delivered record over the markers, and the aborted and skipped records that follow it. A
+   * position before them would look like a loss once retention or compaction has removed them.
    */
   pastMarkers(place: Place): Place {
     if (this.start !== undefined || place.offset < this.#recordsEnd || place.offset > this.position) return place;
@@ -199,7 +199,7 @@ export class PartitionReader {
 
   /** Whether delivery is stopped. */
   get isHeld(): boolean {
-    return this.paused || this.withheld || this.isStartUnstored || this.isAtEnd;
+    return this.paused || this.withheld || this.isUnstored || this.isAtEnd;
   }
 
   /** Whether {@link failure} is the next thing to deliver. */
@@ -392,12 +392,12 @@ export class PartitionReader {
   }
 
   /** Moves past the record that {@link peek} returned. */
-  pass(record: BatchRecord): void {
+  pass(record: BatchRecord, isDelivered = true): void {
     const batch = this.#waiting.first;
     assert(batch?.records?.[batch.recordNext] === record, 'the record that is passed is the next one');
     batch.recordNext++;
     this.#askedStart = undefined;
-    this.#recordsEnd = record.offset + 1;
+    if (isDelivered) this.#recordsEnd = record.offset + 1;
     this.#advance(record.offset + 1, batch.header.leaderEpoch);
   }
 

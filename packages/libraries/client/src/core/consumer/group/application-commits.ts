@@ -4,16 +4,17 @@
 //    neither a partition that the request leaves out, nor in which generation a record was handed out.
 // 2. After a transaction of the producer that commits the consumer's offsets has failed, the next record is the first
 //    one that is not committed. If the outcome is unknown, the offsets of the group decide it. The first commit shows
-//    which producer that is, so it is rejected if the loop has gone on after a failed transaction of the client.
+//    which producer that is, so it is rejected if the loop has gone on after a failed transaction of its client.
 import type { AbortSignalLike } from '@moldau/base';
 import { checkedOffset, checkPartitions } from '../../base/checks.ts';
 import { MoldauError } from '../../base/errors.ts';
 import { type PartitionName, partitionKey } from '../../base/partition-name.ts';
 import { backoffMs, delay, throwIfAborted } from '../../base/waiting.ts';
-import type { ClientParts, FailureListeners } from '../../cluster/client-parts.ts';
+import type { ClientParts } from '../../cluster/client-parts.ts';
 import { checkedMetadata, type OffsetAndMetadata } from '../../cluster/coordinator/committed-offset.ts';
 import type { Coordinator } from '../../cluster/coordinator/coordinator.ts';
 import { fetchCommitted } from '../../cluster/coordinator/group-offsets.ts';
+import { failureTime, type TransactionFailures } from '../../cluster/transaction-failures.ts';
 import type { OffsetTransaction, TransactionOutcome } from '../../transactions/transaction.ts';
 import type { ReaderSet } from '../fetch/reader-set.ts';
 import type { Commit, Committer } from './committer.ts';
@@ -51,7 +52,9 @@ export class ApplicationCommits {
   /** Whether the application was told of the orphans. */
   #isRejected = false;
   /** Of this client, and of those whose producers have committed its offsets. */
-  readonly #watched = new Set<FailureListeners>();
+  readonly #watched = new Set<TransactionFailures>();
+  /** When the loop has asked for the first of its uncommitted records, and for the last one. */
+  readonly #asked = { start: 0, end: 0 };
   readonly #onFailed = (transactionalId: string): void => {
     if (this.#readers.uncommitted.isEmpty) return;
     if (transactionalId === this.#transactionalId) this.#hasFailed = true;
@@ -112,7 +115,7 @@ export class ApplicationCommits {
     throwIfAborted(limits.signal);
     if (offsets === undefined && this.#committedAfterAll !== undefined)
       throw this.#rejection(this.#committedAfterAll, 'the last transaction with its records was committed after all');
-    if (offsets === undefined) this.watchFailures(transaction.onFailed);
+    if (offsets === undefined) this.#noteClient(transaction.failures);
     this.#noteProducer(offsets === undefined ? transaction.identity.transactionalId : undefined);
     const orphans = readers.uncommitted.orphans.filter((each) => offsets === undefined || !each.isResumed);
     this.#reject([...readers.lostWhileProcessing, ...orphans], offsets, limits.signal);
@@ -123,12 +126,13 @@ export class ApplicationCommits {
   }
 
   /** Hears of the failed transactions of a client, also of those that were not given the offsets. */
-  watchFailures(listeners: FailureListeners): void {
-    this.#watched.add(listeners.add(this.#onFailed));
+  watchFailures(failures: TransactionFailures): void {
+    failures.listeners.add(this.#onFailed);
+    this.#watched.add(failures);
   }
 
   unwatchFailures(): void {
-    for (const listeners of this.#watched) listeners.delete(this.#onFailed);
+    for (const { listeners } of this.#watched) listeners.delete(this.#onFailed);
     this.#watched.clear();
   }
 
@@ -137,6 +141,7 @@ export class ApplicationCommits {
     if (this.#isRejected) this.#readers.uncommitted.forgetOrphans();
     this.#isRejected = false;
     if (this.#otherFailure !== undefined) this.#otherFailure = 'passed';
+    this.#noteAsked();
     return this.#hasFailed || this.#unknownOutcome !== undefined || this.#readers.hasTaken;
   }
 
@@ -167,9 +172,21 @@ export class ApplicationCommits {
     this.#readers.putBack();
     if (this.#hasFailed) this.#readers.rewindUncommitted();
     if (this.#readers.uncommitted.isEmpty) this.#otherFailure = undefined;
+    this.#noteAsked();
     this.#readers.rewindTaken();
     this.#hasFailed = false;
     this.#committedAfterAll = undefined;
+  }
+
+  #noteAsked(): void {
+    this.#asked.end = failureTime();
+    if (this.#readers.uncommitted.isEmpty) this.#asked.start = this.#asked.end;
+  }
+
+  /** The first commit through another client shows which failures the loop has missed. */
+  #noteClient(failures: TransactionFailures): void {
+    if (!this.#watched.has(failures) && failures.mayLieBetween(this.#asked)) this.#otherFailure = 'passed';
+    this.watchFailures(failures);
   }
 
   /** @param transactionalId undefined if the application names the offsets @throws MoldauError ILLEGAL_GENERATION */
@@ -195,9 +212,9 @@ export class ApplicationCommits {
     this.#source.ownCommits.addOffsets(this.#coordinator.groupId, offsets);
   }
 
-  #committed({ reader, place }: Commit): void {
-    this.#readers.processedUpTo(reader, place);
-    this.#committer.isCommitted(reader, place);
+  #committed(commit: Commit): void {
+    this.#readers.processedUpTo(commit.reader, commit.place);
+    this.#committer.isCommitted(commit);
   }
 
   /** The coordinator returns the offsets only when no open transaction has newer ones. @throws MoldauError */

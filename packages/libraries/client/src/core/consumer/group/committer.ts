@@ -31,6 +31,8 @@ export interface Commit {
   readonly metadata: string;
 }
 
+type Stored = Omit<Commit, 'reader'>;
+
 /** Identity of the member at the time of a commit. */
 export interface CommittingMember {
   readonly memberId: string;
@@ -69,9 +71,9 @@ export class Committer {
   readonly #readers: ReaderSet;
   readonly #member: () => CommittingMember;
   readonly #refused: (code: ErrorCode, generation: number) => void;
-  readonly #committed = new WeakMap<PartitionReader, Offset>();
-  /** Offset of the latest commit of each partition, which may still wait or have an unknown outcome. */
-  readonly #requested = new WeakMap<PartitionReader, Offset>();
+  readonly #committed = new WeakMap<PartitionReader, Stored>();
+  /** The latest commit of each partition, which may still wait or have an unknown outcome. */
+  readonly #requested = new WeakMap<PartitionReader, Stored>();
   /** Member id of the last attempt outside of a transaction that got no response. */
   #unansweredMemberId: string | undefined;
   #last: Promise<void> = Promise.resolve();
@@ -101,12 +103,12 @@ export class Committer {
   }
 
   committedOffset(reader: PartitionReader): Offset | undefined {
-    return this.#committed.get(reader);
+    return this.#committed.get(reader)?.place.offset;
   }
 
   /** Remembers the committed offset of a partition. */
-  isCommitted(reader: PartitionReader, place: Place): void {
-    this.#committed.set(reader, place.offset);
+  isCommitted({ reader, place, metadata }: Commit): void {
+    this.#committed.set(reader, { place, metadata });
     this.#readers.uncommitted.committed(reader, place);
   }
 
@@ -121,9 +123,27 @@ export class Committer {
       const processed = this.#readers.processed(reader);
       if (processed === undefined) return [];
       const place = reader.pastMarkers(processed);
-      const committed = this.#committed.get(reader);
-      const requested = this.#requested.get(reader) ?? committed;
+      const committed = this.committedOffset(reader);
+      const requested = this.#requested.get(reader)?.place.offset ?? committed;
       return committed === place.offset && requested === place.offset ? [] : [{ reader, place, metadata: '' }];
+    });
+  }
+
+  /**
+   * Returns the positions that only markers, and aborted or skipped records separate from the committed offsets. They
+   * say nothing about the application's work, and keep its metadata.
+   */
+  passedOver(readers: readonly PartitionReader[]): readonly Commit[] {
+    return readers.flatMap((reader) => {
+      const committed = this.#committed.get(reader);
+      if (committed === undefined) return [];
+      const { metadata } = committed;
+      const place = reader.pastMarkers(committed.place);
+      if (place.offset === committed.place.offset) return [];
+      // A commit with an open outcome must not be undone.
+      const requested = this.#requested.get(reader) ?? committed;
+      const isSame = requested.metadata === metadata && reader.pastMarkers(requested.place).offset === place.offset;
+      return isSame ? [{ reader, place, metadata }] : [];
     });
   }
 
@@ -142,7 +162,7 @@ export class Committer {
 
   /** Resolves when the offsets are replicated. @throws MoldauError */
   commit(commits: readonly Commit[], limits: CommitLimits): Promise<void> {
-    for (const { reader, place } of commits) this.#requested.set(reader, place.offset);
+    for (const each of commits) this.#requested.set(each.reader, each);
     const mine = this.#last.then(() => this.#commitTraced(commits, limits));
     // The caller receives the failure. It does not affect the next commit.
     this.#last = mine.catch(() => undefined);
@@ -215,7 +235,7 @@ export class Committer {
       const number = codes[index] ?? NO_ERROR;
       if (number === NO_ERROR) {
         // A transaction may still be aborted.
-        if (limits.transaction === undefined) this.isCommitted(each.reader, each.place);
+        if (limits.transaction === undefined) this.isCommitted(each);
         continue;
       }
       failed.push(each);

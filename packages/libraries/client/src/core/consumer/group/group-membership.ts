@@ -64,7 +64,7 @@ export class GroupMembership {
   /** Time at which the application got its current records; Infinity while it waits for more. */
   #busySinceMs = Infinity;
   #isClosing = false;
-  #isStoringStarts = false;
+  #isStoring = false;
   /** Number of requests and changes that are under way. */
   #backgroundCount = 0;
   #commitAtMs: number;
@@ -111,7 +111,7 @@ export class GroupMembership {
       aborter: this.#aborter,
     });
     const nowMs = this.#nowMs();
-    this.#commitAtMs = settings.autoCommit ? nowMs + settings.autoCommitIntervalMs : Infinity;
+    this.#commitAtMs = nowMs + settings.autoCommitIntervalMs;
     this.#lookAtMs = nowMs + settings.metadataMaxAgeMs;
   }
 
@@ -334,7 +334,7 @@ export class GroupMembership {
   #watch(): () => void {
     const stop = new PureAbortController();
     const unsubscribe = this.#source.metadata.onChange(() => this.#checkTopics());
-    this.commits.watchFailures(this.#source.onTransactionFailed);
+    this.commits.watchFailures(this.#source.transactionFailures);
     this.#ended.watch(stop, () => this.hasFailed).catch((error: unknown) => this.#fail(error));
     return () => {
       stop.abort();
@@ -378,7 +378,7 @@ export class GroupMembership {
     }
     if (this.#member.state === 'left' && !effects.some(({ kind }) => kind === 'leave')) this.#left.resolve();
     if (this.#member.state === 'stable') {
-      if (!this.#hooks.readers.all.some((reader) => reader.isStartUnstored)) this.#started.resolve();
+      if (!this.#hooks.readers.all.some((reader) => reader.isUnstored)) this.#started.resolve();
       this.#checkTopics();
     }
     this.#arm();
@@ -422,14 +422,27 @@ export class GroupMembership {
   }
 
   #storeStartsSoon(): void {
-    const unstored = this.#hooks.readers.all.filter((reader) => reader.isStartUnstored);
-    if (unstored.length > 0 && !this.#isStoringStarts) this.#runInBackground(this.#storeStarts(unstored));
+    const unstored = this.#hooks.readers.all.filter((reader) => reader.isUnstored);
+    if (unstored.length === 0 || this.#isStoring) return;
+    this.#runInBackground(this.#store(unstored, () => this.#partitions.storeStarts(unstored)));
   }
 
-  async #storeStarts(unstored: readonly PartitionReader[]): Promise<void> {
-    this.#isStoringStarts = true;
-    await this.#partitions.storeStarts(unstored);
-    this.#isStoringStarts = false;
+  /** An offset before records that nobody has to process would look like a loss, once retention has removed them. */
+  #storePassedOver(timeoutMs: number): void {
+    if (this.#isStoring || this.#isClosing) return;
+    const commits = this.#committer.passedOver(this.#hooks.readers.all.filter((reader) => !reader.withheld));
+    if (commits.length === 0) return;
+    const readers = commits.map(({ reader }) => reader);
+    this.#runInBackground(this.#store(readers, () => this.#partitions.tryCommit(commits, timeoutMs)));
+  }
+
+  /** Runs a commit that the application has not asked for. Its readers wait, so that it can undo no later commit. */
+  async #store(readers: readonly PartitionReader[], commit: () => Promise<void>): Promise<void> {
+    this.#isStoring = true;
+    for (const reader of readers) reader.isUnstored = true;
+    await commit();
+    for (const reader of readers) reader.isUnstored = false;
+    this.#isStoring = false;
     // An attempt without a response could arrive after a transaction, and set its offsets back.
     const mustFence = this.mustBeReplaced && !this.#settings.autoCommit && !this.#isClosing;
     this.#run(mustFence ? this.#protocol.replaceMember() : []);
@@ -531,7 +544,8 @@ export class GroupMembership {
     if (nowMs >= this.#commitAtMs) {
       this.#commitAtMs = nowMs + autoCommitIntervalMs;
       if (this.#member.generation >= 0) {
-        this.#runInBackground(this.#partitions.autoCommit(this.#hooks.readers.all, autoCommitIntervalMs));
+        if (!this.#settings.autoCommit) this.#storePassedOver(autoCommitIntervalMs);
+        else this.#runInBackground(this.#partitions.autoCommit(this.#hooks.readers.all, autoCommitIntervalMs));
       }
     }
     if (nowMs >= this.#lookAtMs) {

@@ -35,8 +35,8 @@ export interface MembershipOptions {
    */
   readonly groupProtocol?: GroupProtocolName;
   /**
-   * Where a partition without a committed offset begins. Default `earliest`, so that the group skips no records. A start
-   * that depends on the time is committed before the first record, also without `autoCommit`.
+   * Where a partition without a committed offset begins. Default `earliest`, so that the group skips no records. The
+   * start is committed, also without `autoCommit`.
    */
   readonly autoOffsetReset?: OffsetReset;
   /**
@@ -57,7 +57,8 @@ export interface MembershipOptions {
   readonly leavesOnClose?: true;
   /**
    * Whether to commit processed records every {@link autoCommitIntervalMs}, before partitions are given up, and in
-   * `close()`. Records count as processed when the loop requests the next ones. Default true.
+   * `close()`. Records count as processed when the loop requests the next ones. Default true. Without it, the offsets
+   * still move past markers, and aborted or skipped records.
    */
   readonly autoCommit?: boolean;
   /** In ms, at least 1; default 5,000. */

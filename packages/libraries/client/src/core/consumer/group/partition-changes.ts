@@ -1,13 +1,13 @@
 import { MoldauError } from '../../base/errors.ts';
 import { type PartitionName, partitionKey } from '../../base/partition-name.ts';
-import { type Deferred, deferred, delay, type LinkedAbortController } from '../../base/waiting.ts';
+import { type Deferred, deferred, delay, LinkedAbortController } from '../../base/waiting.ts';
 import type { ClientParts } from '../../cluster/client-parts.ts';
 import type { Coordinator } from '../../cluster/coordinator/coordinator.ts';
 import type { AssignedReader } from '../fetch/carried-readers.ts';
 import type { OnUnreadable, PartitionReader } from '../fetch/partition-reader.ts';
 import type { ReaderSet } from '../fetch/reader-set.ts';
 import { assignedReaders } from './assigned-readers.ts';
-import { type Committer, isLoss } from './committer.ts';
+import { type Commit, type Committer, isLoss } from './committer.ts';
 import type { MemberChange } from './group-member.ts';
 import type { ClientGroupSettings } from './group-settings.ts';
 import type { RebalanceListener } from './membership-options.ts';
@@ -30,6 +30,8 @@ export interface ChangeParts {
 const LAST_COMMIT_TIMEOUT_MS = 3_000;
 const ASSIGN_ATTEMPT_TIMEOUT_MS = 10_000;
 const ASSIGN_RETRY_MS = 200;
+/** Time for which a partition whose first offset is unknown, as without a leader, holds up the others. */
+const LOCATE_MS_MAX = 1_000;
 
 /**
  * Adds partitions to a consumer and removes them. Before it gives up a partition, it waits until the application has
@@ -62,8 +64,9 @@ export class PartitionChanges {
     if (isOver()) return false;
     const assigned = assign.length === 0 ? [] : await this.#readersOf(assign, isOver);
     if (isOver()) return false;
-    for (const { reader, committed } of assigned) {
-      if (committed !== undefined) this.#of.committer.isCommitted(reader, { offset: committed, leaderEpoch: -1 });
+    for (const { reader, committed, metadata = '' } of assigned) {
+      if (committed !== undefined)
+        this.#of.committer.isCommitted({ reader, place: { offset: committed, leaderEpoch: -1 }, metadata });
       reader.withheld = true;
     }
     const readers = assigned.map(({ reader }) => reader);
@@ -78,26 +81,31 @@ export class PartitionChanges {
   }
 
   /**
-   * Commits the first positions of these readers, and lets them deliver. Without that, the next member would look up a
-   * later start, and skip the records between.
+   * Commits the first positions of these readers. Without that, the next member would look up a later start, and skip the
+   * records between.
    *
    * @throws MoldauError
    */
   async storeStarts(unstored: readonly PartitionReader[]): Promise<void> {
     const { readers, committer, aborter } = this.#of;
+    const waiting = new LinkedAbortController(aborter);
+    await Promise.race([readers.located(unstored), delay(this.#source.ports.timers, LOCATE_MS_MAX, waiting)]);
+    waiting.abort(new MoldauError('CLOSED', 'the wait has ended'));
+    waiting.unlink();
     for (;;) {
-      await readers.located(unstored);
-      const open = unstored.filter((each) => readers.has(each) && each.start === undefined);
+      await readers.located(unstored.filter(({ start }) => start !== 'earliest'));
+      const open = unstored.filter(
+        (each) => readers.has(each) && each.start === undefined && committer.committedOffset(each) === undefined,
+      );
       try {
         await committer.commit(committer.processed(open), { timeoutMs: ASSIGN_ATTEMPT_TIMEOUT_MS, signal: aborter });
-        break;
+        return;
       } catch (error) {
         if (!(isLoss(error) || (error instanceof MoldauError && error.retriable))) throw error;
         this.#source.ports.logger.debug('consumer.start_unstored', { err: error });
         await delay(this.#source.ports.timers, ASSIGN_RETRY_MS, aborter);
       }
     }
-    for (const reader of unstored) reader.isStartUnstored = false;
   }
 
   /** The application has processed its current records. */
@@ -130,6 +138,7 @@ export class PartitionChanges {
     const { readers, isMember } = this.#of;
     const keys = new Set(partitions.map(partitionKey));
     const going = readers.all.filter((each) => keys.has(partitionKey(each)));
+    const begun = going.filter((each) => !each.withheld);
     for (const reader of going) reader.withheld = true;
     while (this.#waits && going.some((reader) => readers.isProcessing(reader))) {
       this.#returned = deferred();
@@ -137,13 +146,16 @@ export class PartitionChanges {
       if (isOver()) return;
     }
     if (this.#settings.autoCommit && isMember()) await this.autoCommit(going, LAST_COMMIT_TIMEOUT_MS);
+    // After a rebalance, the next member passes over the same records.
+    else if (!this.#waits && isMember())
+      await this.tryCommit(this.#of.committer.passedOver(begun), LAST_COMMIT_TIMEOUT_MS);
     if (isOver()) return;
     await this.#callListener(isMember() ? 'onRevoked' : 'onLost', going);
     if (!isOver()) readers.remove(going);
   }
 
   async #readersOf(partitions: readonly PartitionName[], isOver: () => boolean): Promise<readonly AssignedReader[]> {
-    const { autoOffsetReset } = this.#settings;
+    const { autoOffsetReset, autoCommit } = this.#settings;
     const { onUnreadable, isAdded, coordinator, committer, aborter } = this.#of;
     await committer.attemptEnded(partitions);
     for (;;) {
@@ -152,6 +164,7 @@ export class PartitionChanges {
         return await assignedReaders(this.#source, coordinator, partitions, {
           ...limits,
           autoOffsetReset,
+          autoCommit,
           isAdded,
           onUnreadable,
         });
@@ -175,12 +188,13 @@ export class PartitionChanges {
     await this.#of.listener[event]?.(partitions);
   }
 
-  /**
-   * Commits processed records. A failure is only logged: the next commit includes them, or the next reader reads them
-   * again.
-   */
-  async autoCommit(readers: readonly PartitionReader[], timeoutMs: number): Promise<void> {
-    const commits = this.#of.committer.processed(readers);
+  /** Commits processed records. */
+  autoCommit(readers: readonly PartitionReader[], timeoutMs: number): Promise<void> {
+    return this.tryCommit(this.#of.committer.processed(readers), timeoutMs);
+  }
+
+  /** A failure is only logged: the next commit includes these records, or the next reader reads them again. */
+  async tryCommit(commits: readonly Commit[], timeoutMs: number): Promise<void> {
     if (commits.length === 0) return;
     try {
       await this.#of.committer.commit(commits, { timeoutMs, signal: this.#of.aborter });

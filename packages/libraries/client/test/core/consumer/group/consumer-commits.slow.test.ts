@@ -631,7 +631,7 @@ describe('a commit without a response', () => {
   const isLeave = (method: unknown, request: unknown) =>
     method === ApiService.leaveGroup || (request as { memberEpoch: number }).memberEpoch < 0;
 
-  /** Handles three records with at-most-once. The first commit fails, and its request is returned unsent. */
+  /** Handles three records with at-most-once. The commit of the first one fails, and its request is returned unsent. */
   async function runPastFailure(
     scene: Scene,
     code: 'broken' | 'refused',
@@ -639,8 +639,9 @@ describe('a commit without a response', () => {
   ) {
     await scene.write(['a', 'b', 'c']);
     let sendLate: (() => Promise<unknown>) | undefined;
+    let commits = 0;
     scene.beforeCall = (method, request, send) => {
-      if (method === ApiService.commitOffsets && sendLate === undefined) sendLate = send;
+      if (method === ApiService.commitOffsets && ++commits === 2) sendLate = send;
       else if (!(isLeave(method, request) && of.losesLeave)) return;
       throw new RpcError({ code, message: 'the connection has failed' });
     };
@@ -680,9 +681,9 @@ describe('a commit without a response', () => {
     const broken = () => new RpcError({ code: 'broken', message: 'the connection has failed' });
     const values = (prefix: string, length: number) => Array.from({ length }, (_, index) => `${prefix}${index}`);
 
-    /** Lets the first commit fail. The second one repeats it, and the third one precedes the replacement. */
+    /** Lets the first commit after that of the start fail. The second one repeats it, and the third one precedes the replacement. */
     function breakCommit(scene: Scene, beforeThird?: () => void): void {
-      let count = 0;
+      let count = -1;
       scene.beforeCall = (method) => {
         if (method !== ApiService.commitOffsets) return;
         if (++count === 1) throw broken();
@@ -803,7 +804,7 @@ describe('a commit without a response', () => {
         let losses = 0;
         let leaveLate: (() => Promise<unknown>) | undefined;
         scene.beforeCall = (method, request, send) => {
-          if (method === ApiService.commitOffsets && ++commits === 1) throw broken();
+          if (method === ApiService.commitOffsets && ++commits === 2) throw broken();
           if (!isLeave(method, request) || leaveLate !== undefined) return;
           leaveLate = send;
           throw broken();

@@ -41,9 +41,7 @@ describe('group consumer: commits', () => {
     await world.asAdmin(async (client) => {
       await using consumer = member(client, topic);
       await takeInLoop(consumer, 4);
-      expect(await consumer.committed()).toEqual([
-        { topic, partition: 0, offset: undefined, leaderEpoch: -1, metadata: '' },
-      ]);
+      expect(await consumer.committed()).toEqual([{ topic, partition: 0, offset: 0n, leaderEpoch: -1, metadata: '' }]);
       await consumer.commit();
       expect(await consumer.committed()).toMatchObject([{ offset: 4n, metadata: '' }]);
       await consumer.commit([{ topic, partition: 0, offset: 2n, metadata: 'why' }]);
