@@ -1,5 +1,7 @@
+import { OBEYS_ADDRESSES } from '@moldau/records';
 import { expect } from 'vitest';
 import { string } from '../../../src/index.ts';
+import { Coordinator, fetchCommitted, partsOf } from '../../../src/parts.ts';
 import { valuesOf } from '../../support/outcomes.ts';
 import { type Scene, sceneTests } from '../../support/scene.ts';
 
@@ -66,3 +68,16 @@ test('idle positions: the offset stays before a record that the application has 
   await consumer.close();
   expect(await scene.committed()).toBe(0n);
 });
+
+for (const autoCommit of [true, false]) {
+  test(`idle positions: with autoCommit ${autoCommit}, an offset that was set gets the mark of a member`, async (scene) => {
+    const at = { topic: scene.topic, partition: 0 };
+    await scene.write('a');
+    await scene.admin.alterGroupOffsets(scene.topic, [{ ...at, offset: 1n }]);
+    scene.follow(scene.member({ autoCommit }));
+    await scene.wait(IDLE_MS);
+    const coordinator = new Coordinator(partsOf(scene.client), scene.topic);
+    const [stored] = await fetchCommitted(coordinator, [at], { timeoutMs: IDLE_MS });
+    expect(stored).toMatchObject({ offset: 1n, leaderEpoch: -1, metadata: OBEYS_ADDRESSES });
+  });
+}

@@ -12,7 +12,7 @@ const CARRY_MS_MAX = 60_000;
 export interface AssignedReader {
   readonly reader: PartitionReader;
   readonly committed: Offset | undefined;
-  /** What the application has committed with that offset. */
+  /** The metadata that is stored with that offset. */
   readonly metadata?: string;
 }
 

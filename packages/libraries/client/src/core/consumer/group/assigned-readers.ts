@@ -7,7 +7,7 @@ import { fetchCommitted } from '../../cluster/coordinator/group-offsets.ts';
 import type { AssignedReader } from '../fetch/carried-readers.ts';
 import { type OnUnreadable, PartitionReader } from '../fetch/partition-reader.ts';
 import { type OffsetReset, startAfterReset } from '../fetch/start-position.ts';
-import { cleanOffsetOf, withoutMarks } from './offset-marks.ts';
+import { cleanOffsetOf } from './offset-marks.ts';
 
 /** Requests for an offset that the responses leave out. After them, the omission is taken to mean that there is none. */
 const OMITTED_ATTEMPTS_MAX = 3;
@@ -53,7 +53,7 @@ export async function assignedReaders(
     if (found?.offset !== undefined) {
       reader.startAt(Number(found.offset), found.leaderEpoch);
       reader.cleanOffset = cleanOffsetOf(found);
-      return { reader, committed: reader.position, metadata: withoutMarks(found.metadata) };
+      return { reader, committed: reader.position, metadata: found.metadata };
     }
     if (reset === 'none') reader.failure = nothingCommitted(coordinator.groupId, name);
     // The first automatic commit is soon enough for a start that does not depend on the time.

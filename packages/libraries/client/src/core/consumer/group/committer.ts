@@ -22,7 +22,7 @@ import { OFFSETS_PER_REQUEST } from '../../cluster/coordinator/group-offsets.ts'
 import type { OffsetTransaction } from '../../transactions/transaction.ts';
 import type { PartitionReader, Place } from '../fetch/partition-reader.ts';
 import type { ReaderSet } from '../fetch/reader-set.ts';
-import { withMarks } from './offset-marks.ts';
+import { withMarks, withoutMarks } from './offset-marks.ts';
 
 /** Offset to commit for one partition. */
 export interface Commit {
@@ -31,7 +31,10 @@ export interface Commit {
   readonly metadata: string;
 }
 
-type Stored = Omit<Commit, 'reader'>;
+interface Stored extends Omit<Commit, 'reader'> {
+  /** Whether an operator or another client has stored it. It is committed again, so that it gets the marks of a member. */
+  readonly isUnmarked?: boolean;
+}
 
 /** Identity of the member at the time of a commit. */
 export interface CommittingMember {
@@ -106,6 +109,12 @@ export class Committer {
     return this.#committed.get(reader)?.place.offset;
   }
 
+  /** Remembers that a new reader is at the committed offset, which has this stored metadata. */
+  found(reader: PartitionReader, metadata: string): void {
+    const place = { offset: reader.position, leaderEpoch: reader.positionEpoch };
+    this.#committed.set(reader, { place, metadata: withoutMarks(metadata), isUnmarked: metadata === '' });
+  }
+
   /** Remembers the committed offset of a partition. */
   isCommitted({ reader, place, metadata }: Commit): void {
     this.#committed.set(reader, { place, metadata });
@@ -123,9 +132,10 @@ export class Committer {
       const processed = this.#readers.processed(reader);
       if (processed === undefined) return [];
       const place = reader.pastMarkers(processed);
-      const committed = this.committedOffset(reader);
-      const requested = this.#requested.get(reader)?.place.offset ?? committed;
-      return committed === place.offset && requested === place.offset ? [] : [{ reader, place, metadata: '' }];
+      const committed = this.#committed.get(reader);
+      const requested = this.#requested.get(reader) ?? committed;
+      const isSame = committed?.place.offset === place.offset && requested?.place.offset === place.offset;
+      return isSame && !committed.isUnmarked ? [] : [{ reader, place, metadata: '' }];
     });
   }
 
@@ -139,7 +149,7 @@ export class Committer {
       if (committed === undefined) return [];
       const { metadata } = committed;
       const place = reader.pastMarkers(committed.place);
-      if (place.offset === committed.place.offset) return [];
+      if (place.offset === committed.place.offset && !committed.isUnmarked) return [];
       // A commit with an open outcome must not be undone.
       const requested = this.#requested.get(reader) ?? committed;
       const isSame = requested.metadata === metadata && reader.pastMarkers(requested.place).offset === place.offset;

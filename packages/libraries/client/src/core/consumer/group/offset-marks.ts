@@ -24,7 +24,7 @@ export function withOwnMetadata(committed: CommittedOffset): CommittedOffset {
   return stringifiable({ ...committed, metadata: withoutMarks(committed.metadata) });
 }
 
-function withoutMarks(metadata: string): string {
+export function withoutMarks(metadata: string): string {
   const own = metadata.replace(MARKS, '');
   return takesMarks(own) ? own : metadata;
 }

@@ -65,8 +65,7 @@ export class PartitionChanges {
     const assigned = assign.length === 0 ? [] : await this.#readersOf(assign, isOver);
     if (isOver()) return false;
     for (const { reader, committed, metadata = '' } of assigned) {
-      if (committed !== undefined)
-        this.#of.committer.isCommitted({ reader, place: { offset: committed, leaderEpoch: -1 }, metadata });
+      if (committed !== undefined) this.#of.committer.found(reader, metadata);
       reader.withheld = true;
     }
     const readers = assigned.map(({ reader }) => reader);
