@@ -1,6 +1,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { type Client, string } from '@moldau/client';
+import { Coordinator, fetchCommitted, partsOf } from '@moldau/client/parts';
 import { startCluster } from '@moldau/testing';
 import { afterAll, describe, expect, test } from 'vitest';
 import { NO_CONNECTOR } from '../../src/storage/connector-record.ts';
@@ -124,7 +125,9 @@ describe.concurrent('sink task', () => {
     await rig.put('addressed', { ...sink, topics: 'addressed' });
     await rig.offsets('addressed', { kafka_offset: 3 });
     await eventually(() => expect(told('addressed')).toEqual(['addressed first', 'addressed connect-addressed']));
-    expect(await client.admin().listGroupOffsets('connect-addressed')).toMatchObject([
+    const coordinator = new Coordinator(partsOf(client), 'connect-addressed');
+    const partitions = [{ topic: 'addressed', partition: 0 }];
+    expect(await fetchCommitted(coordinator, partitions, { timeoutMs: 30_000 })).toMatchObject([
       { metadata: expect.stringMatching(/ moldau\.addresses=1$/) },
     ]);
   });
