@@ -62,7 +62,7 @@ export const EXAMPLES: Readonly<Record<string, Example>> = {
   consume: 'orders -g readers -n 1',
   'dead-letter discard': 'letters',
   'dead-letter list': 'letters',
-  'dead-letter resend': 'letters',
+  'dead-letter resend': 'letters --to pending',
   'debug bundle': '--file bundle.tar.gz',
   'debug dump-log': 'SEGMENT',
   'dev down': '--data DEV_DIRECTORY',
