@@ -1,9 +1,11 @@
 /**
  * The sample is the directory of a node with both roles. The cluster file `shop.json` has created the user `ann`, and a
- * command the user `bob`. A Connect worker has stored the stopped connector below, and has encrypted its token.
+ * command the user `bob`. A Connect worker has stored the stopped connector below, and has encrypted its secrets.
+ * The compacted topic `prices` has dropped a tombstone that the group `readers` has not read.
  */
 import { mkdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
+import { createClient, MissedDeletionsError } from '@moldau/client';
 import { startWorker } from '@moldau/connect';
 import { CONNECTORS_ENTRY_FILE } from '@moldau/connectors';
 import { freePort } from '@moldau/harness';
@@ -21,13 +23,17 @@ const CONNECTOR = {
   'http.token': 'the-public-token-of-the-stored-sample',
 };
 
-test('stored node: a directory of level 19 opens with the owners of its users, and its encrypted passwords', async () => {
+test('stored node: a directory of level 19 opens with its loss offsets, owners of users and encrypted passwords', async () => {
   const nodes = new LoneNodes();
   onTestFinished(() => nodes.close());
   const directory = path.join(nodes.root, 'stored');
   mkdirSync(directory);
   await step('tar', ['-x', '-z', '-f', ARCHIVE, '-C', directory]);
   const { grpc } = await nodes.untilReady('stored', nodes.start('stored', combined(await freePort(), directory)));
+
+  await using client = createClient({ bootstrap: [grpc] });
+  const reader = client.consumer({ group: 'readers', topics: ['prices'] });
+  await expect(reader[Symbol.asyncIterator]().next()).rejects.toThrow(MissedDeletionsError);
 
   const file = path.join(nodes.root, 'shop.json');
   writeFileSync(file, JSON.stringify({ name: 'shop' }));
