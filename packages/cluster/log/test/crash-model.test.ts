@@ -326,3 +326,40 @@ test('data directory: a producer whose remaining batches are all below the start
   ]);
   expect(run.log(1).startOffset).toBe(1);
 });
+
+// The other partitions only set the times of the checkpoints.
+test('data directory: a producer whose only batch contains the start goes on after a loss of power', async () => {
+  const append = (partition: number, records: number): Step => ({ kind: 'append', partition, records });
+  const run = new Run(1_840_569_510);
+  await run.perform([
+    append(2, 2),
+    { kind: 'recreate', partition: 2 },
+    ...[append(2, 4), append(1, 1), append(1, 7)],
+    { kind: 'pass', durationMs: 6.7 },
+    append(2, 5),
+    { kind: 'pass', durationMs: 4.9 },
+    append(1, 7),
+    { kind: 'pass', durationMs: 19 },
+    ...[append(2, 1), append(1, 6)],
+    { kind: 'stop', how: 'clean' },
+    { kind: 'retain', partition: 2, share: 0.38 },
+    append(0, 5),
+    { kind: 'pass', durationMs: 8 },
+    ...[append(0, 6), append(1, 8)],
+    { kind: 'truncate', partition: 1, share: 0.81 },
+    { kind: 'truncate', partition: 0, share: 0.5 },
+    { kind: 'stop', how: 'kill' },
+    ...[append(0, 5), append(1, 7), append(0, 5)],
+    { kind: 'truncate', partition: 2, share: 0.34 },
+    ...[append(1, 1), append(1, 4), append(1, 6)],
+    { kind: 'pass', durationMs: 10.8 },
+    append(2, 4),
+    { kind: 'pass', durationMs: 14.8 },
+    append(2, 2),
+    { kind: 'recreate', partition: 1 },
+    { kind: 'truncate', partition: 2, share: 0.27 },
+    { kind: 'stop', how: 'power' },
+    append(2, 1),
+  ]);
+  expect(run.log(2).startOffset).toBe(3);
+});

@@ -239,7 +239,8 @@ async function scanSegments(
   const take = (batch: Uint8Array, header: BatchHeader): void => {
     const found = header.baseOffset < redo.abortedEnd ? undefined : abortedBy(batch, header);
     if (found !== undefined) aborted.push(found);
-    if (header.baseOffset < known) return;
+    // A state that was saved at the log start lacks the batch within which that start lies.
+    if (batchEndOffset(header) <= known) return;
     producers.apply(header, nowMs, markerIn(batch, header));
     bytesRead += header.sizeBytes;
   };
