@@ -12,7 +12,16 @@ export function moldauDriver(client: Client): ClientDriver {
     },
     consume: ({ topic, way }, onValue) => {
       const options = { group: groupName(), topics: [topic], autoCommit: false, prefetchBytes: FETCH_BYTES_MAX };
-      const consumer = client.consumer(options);
+      // Like the other clients it must commit nothing, not even its start. So it chooses that itself.
+      const consumer: Consumer = client.consumer({
+        ...options,
+        autoOffsetReset: 'none',
+        listener: {
+          onAssigned(partitions) {
+            for (const { partition } of partitions) consumer.seek(topic, partition, 'earliest');
+          },
+        },
+      });
       const reading = way === 'messages' ? readEach(consumer, onValue) : readBatches(consumer, onValue);
       return Promise.resolve({
         close: async () => {
