@@ -39,7 +39,8 @@ beforeAll(async () => {
       return { principal: `User:${name}`, operation: 'all', resourceType, resourceName, patternType: 'prefixed' };
     }),
   );
-  await client.admin().createAcls(acls);
+  const letters = { resourceType: 'topic', resourceName: `dlq.${WITNESS_PREFIX}`, patternType: 'prefixed' } as const;
+  await client.admin().createAcls([...acls, { principal: 'User:witness', operation: 'all', ...letters }]);
   const names = ['admin', ...Object.keys(PREFIXES)];
   await Promise.all(names.map((name) => client.admin().setPassword({ name, password: PASSWORD })));
   await until('the broker has all users', async () => (await client.admin().describeUsers()).length === names.length);
