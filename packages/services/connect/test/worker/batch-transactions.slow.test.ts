@@ -138,7 +138,8 @@ test('batch transactions: without the right to batch ids the task uses its own, 
 });
 
 test('batch transactions: a batch id that has expired while the task was idle is taken again', async () => {
-  await using cluster = await startCluster({ topics, settings: { 'log.retention.ms': -1 } });
+  const settings = { 'log.retention.ms': -1, 'transactional.id.expiration.ms': 7 * 86_400_000 };
+  await using cluster = await startCluster({ topics, settings });
   const { commit, owner } = await startTask(cluster);
   await commit('well', 'a');
   for (let day = 0; day < 8; day++) {
