@@ -297,7 +297,8 @@ describe.each(['gRPC', 'Kafka'] as const)('silent brokers over %s', (protocol) =
   });
 
   test('a join that waits for its group is not repeated because one broker names a former coordinator', async () => {
-    const world = new GroupWorld(54);
+    // The seed decides how often a look meets the stale broker. Others need from 4 to 13 lookups.
+    const world = new GroupWorld(55);
     await world.open(1);
     const stale = present(leaderAt(world, 1), 'the leader');
     const group = await world.asAdmin((client) => coordinatedBy(client, stale, 'group'));
