@@ -21,6 +21,8 @@ export const ORDINARY_SEEDS_CI: number = COUNTS.ordinary;
 const ONCE_FAILED: readonly Seed[] = [
   // It has found a fallback copy that was written again while its first upload was under way.
   { seed: 9_002_140, isTiered: true, hasUnits: true },
+  // The last attempt of a deletion meets a broker with old metadata.
+  { seed: 85_678_572, hasUnits: true },
   // They have found a false deletion by stale metadata, a lost answer about a duplicate, and a late acknowledgement.
   ...[154, 389, 480].map((seed) => ({ seed, hasJobs: true })),
   // A broker that asked another as an anonymous client, and a claim in the bucket. They end in a failover and a restore.

@@ -250,7 +250,8 @@ export class AdministratorWorkload {
     try {
       await admin.deleteTopics([name], { timeoutMs: TIMEOUT_MS });
     } catch (error) {
-      expectMoldauError(world, error, world.bucket ? [...ACT_CODES, ...TIERED_DELETION_CODES] : ACT_CODES);
+      // A broker with old metadata refuses with NOT_CONTROLLER. If time is up then, the client reports that refusal.
+      expectMoldauError(world, error, [...ACT_CODES, 'NOT_CONTROLLER', ...(world.bucket ? TIERED_DELETION_CODES : [])]);
     }
   }
 
