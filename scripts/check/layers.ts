@@ -322,7 +322,7 @@ const BELOW_JOBS = ['core/**', 'admin/**'];
  */
 export const FOLDERS: Readonly<Record<string, Readonly<Record<string, readonly string[]>>>> = {
   broker: {
-    lifecycle: [...BROKER_SHARED, 'kafka', 'grpc', 'partitions/replication', 'stalls'],
+    lifecycle: [...BROKER_SHARED, 'kafka', 'grpc', 'partitions/replication', 'sick-parts'],
     metrics: [...BROKER_SHARED, 'kafka', 'partitions/replication'],
     kafka: BROKER_SHARED,
     grpc: BROKER_SHARED,
@@ -332,7 +332,7 @@ export const FOLDERS: Readonly<Record<string, Readonly<Record<string, readonly s
     'access/audit': [],
     'access/quotas': [],
     'controller-link': ['partitions'],
-    stalls: [],
+    'sick-parts': [],
     'partitions/replication': ['partitions', 'partitions/directories'],
     'partitions/disk-moves': ['partitions', 'partitions/directories'],
     partitions: ['partitions/directories'],

@@ -9,7 +9,7 @@ import { DataDirectories, type OpenDirectory } from './partitions/directories/da
 import { DirectoryRoster } from './partitions/directories/directory-roster.ts';
 import { MoveLedger } from './partitions/directories/move-ledger.ts';
 import { ReleaseLedger } from './partitions/strays/release-ledger.ts';
-import { DiskWatch } from './stalls/disk-watch.ts';
+import { DiskWatch } from './sick-parts/disk-watch.ts';
 
 /**
  * Starts a broker: opens the data directories, listens, and begins the registration. Resolves when the broker listens.

@@ -58,20 +58,20 @@ import { ReplicationClient } from './partitions/replication/replication-client.t
 import { ReplicationQuotas } from './partitions/replication/replication-quotas.ts';
 import { ReplicationServer } from './partitions/replication/replication-server.ts';
 import { StrayReplicas } from './partitions/strays/stray-replicas.ts';
-import { BatchPreparation } from './requests/batch-preparation.ts';
-import { ClientGroups } from './requests/client-groups.ts';
-import { ClientTransactions } from './requests/client-transactions.ts';
 import { Departures } from './requests/departures.ts';
 import { Durations } from './requests/durations.ts';
-import { InFlightBytes } from './requests/in-flight-bytes.ts';
+import { ClientGroups } from './requests/groups/client-groups.ts';
+import { queuesView } from './requests/groups/queues-view.ts';
 import { checkCurrent } from './requests/leadership.ts';
-import { ProducerIds } from './requests/producer-ids.ts';
-import { queuesView } from './requests/queues-view.ts';
+import { InFlightBytes } from './requests/limits/in-flight-bytes.ts';
+import { BatchPreparation } from './requests/produce/batch-preparation.ts';
+import { SchemaValidation } from './requests/produce/schema-validation.ts';
 import type { RequestContext } from './requests/request-context.ts';
-import { SchemaValidation } from './requests/schema-validation.ts';
 import type { Services } from './requests/services.ts';
-import { TransactionStarts } from './requests/transaction-starts.ts';
-import { Witness } from './stalls/witness.ts';
+import { ClientTransactions } from './requests/transactions/client-transactions.ts';
+import { ProducerIds } from './requests/transactions/producer-ids.ts';
+import { TransactionStarts } from './requests/transactions/transaction-starts.ts';
+import { Witness } from './sick-parts/witness.ts';
 import { Turn } from './turn.ts';
 
 /** All parts of a broker. */

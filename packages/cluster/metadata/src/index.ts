@@ -98,8 +98,8 @@ export { isOrphanedSave, parseSavedTopicName, savedTopicName } from './saved-top
 export { ShardedMap } from './sharded-map.ts';
 export * from './share-fates.ts';
 export * from './share-state-within.ts';
-export * from './stalls/demotion.ts';
-export * from './stalls/stall-meter.ts';
+export * from './sick-parts/demotion.ts';
+export * from './sick-parts/stall-meter.ts';
 export { AffectedTopics, brokersText, firstPartitions } from './timeline/affected-topics.ts';
 export { LoadMeter, PATIENCE_MS_MAX } from './timeline/load-meter.ts';
 export * from './timeline/problem-kinds.ts';

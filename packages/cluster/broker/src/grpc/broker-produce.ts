@@ -1,7 +1,7 @@
 import { type Denial, type ErrorCode, errorNumber, type RpcHandler, unaryHandler, WorkQueues } from '@moldau/base';
 import { BrokerProduceResponse, BrokerProducerService } from '@moldau/proto';
 import type { Partition } from '../partitions/partition.ts';
-import { afterAppend, produce } from '../requests/produce.ts';
+import { afterAppend, produce } from '../requests/produce/produce.ts';
 import type { Services } from '../requests/services.ts';
 
 /** Appends a batch that a broker has made. Its producer has one under way for each partition, so no order must be kept. */

@@ -3,9 +3,9 @@ import type { ConfigResource, ResolvedConfig } from '@moldau/metadata';
 import { ApiService, ConfigEntry, DescribedResource } from '@moldau/proto';
 import { isSecret } from '@moldau/settings';
 import type { Access } from '../access/authorization/access.ts';
-import { describeResource, RESOURCES_MAX } from '../requests/describe-configs.ts';
+import { describeResource, RESOURCES_MAX } from '../requests/admin/describe-configs.ts';
 import { checkCurrent } from '../requests/leadership.ts';
-import { Repeats } from '../requests/repeats.ts';
+import { Repeats } from '../requests/limits/repeats.ts';
 import type { RequestContext } from '../requests/request-context.ts';
 import type { Services } from '../requests/services.ts';
 

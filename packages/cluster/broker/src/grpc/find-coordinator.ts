@@ -1,6 +1,6 @@
 import { RequestError, type RpcHandler, unaryHandler } from '@moldau/base';
 import { ApiService } from '@moldau/proto';
-import { CUT_OFF_MESSAGE, doubtsCoordinator } from '../requests/cut-off-coordinators.ts';
+import { CUT_OFF_MESSAGE, doubtsCoordinator } from '../requests/groups/cut-off-coordinators.ts';
 import type { Services } from '../requests/services.ts';
 
 /** Any broker names the coordinator of a group or of a transactional id. */

@@ -11,8 +11,8 @@ import { allowsQueueRecords, isLevelTooLow } from '@moldau/metadata';
 import { FindJobResult, ShareApiService } from '@moldau/proto';
 import { type Queues, shareDenial } from '@moldau/queues';
 import { parseJobId } from '@moldau/records';
-import { inTurns } from '../requests/in-turns.ts';
 import { leaderInstead, ledPartition } from '../requests/leadership.ts';
+import { inTurns } from '../requests/limits/in-turns.ts';
 import { ITEMS_PER_MESSAGE_MAX } from '../requests/request-context.ts';
 import type { Services } from '../requests/services.ts';
 

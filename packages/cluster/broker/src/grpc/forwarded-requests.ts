@@ -24,8 +24,8 @@ import {
   forwardCreateTopics,
   forwardDeleteTopics,
 } from '../requests/forwarding/topic-changes.ts';
+import { importUsers } from '../requests/mirrors/user-copies.ts';
 import type { Services } from '../requests/services.ts';
-import { importUsers } from '../requests/user-copies.ts';
 
 /** Handlers that forward administrative requests to the active controller. */
 export function forwardedHandlers(services: Services): RpcHandler[] {

@@ -17,7 +17,7 @@ import {
   ListGroupsResponse,
   SyncGroupResponse,
 } from '@moldau/proto';
-import type { ClientGroups } from '../requests/client-groups.ts';
+import type { ClientGroups } from '../requests/groups/client-groups.ts';
 import type { GroupsOf } from '../requests/services.ts';
 import { consumerGroupHandlers, describeAsClassic } from './consumer-group-requests.ts';
 

@@ -10,9 +10,9 @@ import {
 import { LAG_ITEMS_MAX } from '@moldau/coordinators';
 import { EXPIRING_SHARE, TIME_UNKNOWN } from '@moldau/monitoring';
 import { ApiService, type LagPosition, LagService } from '@moldau/proto';
-import { BACKLOG_UNKNOWN, countBacklog } from '../requests/backlog.ts';
 import { isLedHere, type LedPartition } from '../requests/leadership.ts';
-import { nextRecordTime } from '../requests/record-times.ts';
+import { BACKLOG_UNKNOWN, countBacklog } from '../requests/reading/backlog.ts';
+import { nextRecordTime } from '../requests/reading/record-times.ts';
 import type { Services } from '../requests/services.ts';
 
 /** Time after which a leader answers with what it has found. */

@@ -6,8 +6,8 @@ import type { Authorizer } from '../access/authorization/authorizer.ts';
 import type { DataDirectories } from '../partitions/directories/data-directories.ts';
 import type { MoveParts } from '../partitions/disk-moves/move-parts.ts';
 import type { StrayReplicas } from '../partitions/strays/stray-replicas.ts';
+import { requestDiskMoves } from '../requests/admin/request-disk-moves.ts';
 import { withAudit } from '../requests/forwarding/forward.ts';
-import { requestDiskMoves } from '../requests/request-disk-moves.ts';
 
 interface LogDirParts extends MoveParts {
   readonly disks: { unansweredMs(path: string): number | undefined };

@@ -2,7 +2,7 @@ import { checkCount, outcomeNumber, type RpcHandler, unaryHandler } from '@molda
 import type { TransactionEnd } from '@moldau/log';
 import { CoordinationService, type TransactionMarkers } from '@moldau/proto';
 import type { RequestContext } from '../requests/request-context.ts';
-import { MARKERS_MAX, writeMarker } from '../requests/transaction-markers.ts';
+import { MARKERS_MAX, writeMarker } from '../requests/transactions/transaction-markers.ts';
 
 /** Takes the ends of transactions from their coordinators. */
 export function markerHandler(context: RequestContext): RpcHandler {

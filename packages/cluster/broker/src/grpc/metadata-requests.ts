@@ -12,14 +12,14 @@ import {
 import { ApiService, BrokerInfo, ControllerService, MetadataResponse, PartitionInfo, TopicInfo } from '@moldau/proto';
 import type { Access } from '../access/authorization/access.ts';
 import { askController } from '../controller-link/controller-requests.ts';
-import { checkAccess, listAcls } from '../requests/acls.ts';
-import { describeClientQuotas } from '../requests/client-quotas.ts';
 import { checkCurrent, checkHasMetadata } from '../requests/leadership.ts';
-import { Repeats } from '../requests/repeats.ts';
-import { describeScramCredentials } from '../requests/scram-credentials.ts';
+import { Repeats } from '../requests/limits/repeats.ts';
+import { exportUsers } from '../requests/mirrors/user-copies.ts';
+import { checkAccess, listAcls } from '../requests/security/acls.ts';
+import { describeClientQuotas } from '../requests/security/client-quotas.ts';
+import { describeScramCredentials } from '../requests/security/scram-credentials.ts';
+import { describeTeams } from '../requests/security/teams.ts';
 import type { Services } from '../requests/services.ts';
-import { describeTeams } from '../requests/teams.ts';
-import { exportUsers } from '../requests/user-copies.ts';
 
 /** Maximum wait for newer metadata. After this the client should use another broker. */
 const WAIT_MS_MAX = 1000;

@@ -8,7 +8,7 @@ import {
   mirrorOffsets,
   mirrorQueue,
   type PositionsContext,
-} from '../requests/mirrored-positions.ts';
+} from '../requests/mirrors/mirrored-positions.ts';
 
 /** The requests with which a mirror copies groups and queues. */
 export function mirrorGroupHandlers(context: PositionsContext, authorizer: Authorizer): RpcHandler[] {

@@ -2,12 +2,12 @@ import { errorNumber, RequestError, type RpcHandler, type UnaryMethod, unaryHand
 import { MirrorApiService, type MirroredPartition, MirroredResult } from '@moldau/proto';
 import type { Access } from '../access/authorization/access.ts';
 import { checkCurrent, leaderInstead } from '../requests/leadership.ts';
-import { alterMirror, describeMirror } from '../requests/mirror-records.ts';
-import { appendMirrored, describeMirrored, promoteMirrored } from '../requests/mirrored-partitions.ts';
+import { alterMirror, describeMirror } from '../requests/mirrors/mirror-records.ts';
+import { appendMirrored, describeMirrored, promoteMirrored } from '../requests/mirrors/mirrored-partitions.ts';
+import { describeTakeovers } from '../requests/mirrors/takeovers.ts';
+import { truncateMirrored } from '../requests/mirrors/truncate-mirrored.ts';
 import type { RequestContext } from '../requests/request-context.ts';
 import type { Services } from '../requests/services.ts';
-import { describeTakeovers } from '../requests/takeovers.ts';
-import { truncateMirrored } from '../requests/truncate-mirrored.ts';
 
 /** The requests of copiers and of failovers. */
 export function mirrorHandlers(services: Services): RpcHandler[] {

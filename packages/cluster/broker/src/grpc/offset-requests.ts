@@ -16,16 +16,16 @@ import {
   ListOffsetsResult,
 } from '@moldau/proto';
 import type { Access } from '../access/authorization/access.ts';
-import { countRecords } from '../requests/count-records.ts';
-import { deleteRecords } from '../requests/delete-records.ts';
-import { describeProducers } from '../requests/describe-producers.ts';
+import { deleteRecords } from '../requests/admin/delete-records.ts';
 import { withAudit } from '../requests/forwarding/forward.ts';
-import { inTurns } from '../requests/in-turns.ts';
 import { leaderInstead } from '../requests/leadership.ts';
-import { findOffset, type OffsetSearch } from '../requests/list-offsets.ts';
+import { inTurns } from '../requests/limits/in-turns.ts';
+import { countRecords } from '../requests/reading/count-records.ts';
+import { findOffset, type OffsetSearch } from '../requests/reading/list-offsets.ts';
 import type { RequestContext } from '../requests/request-context.ts';
 import type { Services } from '../requests/services.ts';
-import { abortInPartition } from '../requests/transaction-markers.ts';
+import { describeProducers } from '../requests/transactions/describe-producers.ts';
+import { abortInPartition } from '../requests/transactions/transaction-markers.ts';
 
 /**
  * Maximum number of items in one request. Offsets are searched one after the other, and each may read the disk; each

@@ -23,17 +23,17 @@ import type { QuotaClient } from '../access/quotas/client-limit.ts';
 import type { ClientThrottle } from '../access/quotas/client-throttle.ts';
 import type { Partition, ProduceWait } from '../partitions/partition.ts';
 import type { Durations } from '../requests/durations.ts';
-import type { ConnectionBytes } from '../requests/in-flight-bytes.ts';
 import { leaderInstead } from '../requests/leadership.ts';
+import type { ConnectionBytes } from '../requests/limits/in-flight-bytes.ts';
 import {
   afterAppend,
   BATCH_OVERHEAD_BYTES,
   type ProduceAsk,
   type ProduceOutcome,
   produce,
-} from '../requests/produce.ts';
-import { ACKS_ALL, ACKS_NONE } from '../requests/produce-leader.ts';
-import type { ProduceRejection } from '../requests/record-rules.ts';
+} from '../requests/produce/produce.ts';
+import { ACKS_ALL, ACKS_NONE } from '../requests/produce/produce-leader.ts';
+import type { ProduceRejection } from '../requests/produce/record-rules.ts';
 import { ITEMS_PER_MESSAGE_MAX, type RequestContext } from '../requests/request-context.ts';
 import type { Services } from '../requests/services.ts';
 import type { TurnTask } from '../turn.ts';

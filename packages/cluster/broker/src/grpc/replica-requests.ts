@@ -5,7 +5,7 @@ import type { Queues } from '@moldau/queues';
 import { changeMetadata } from '../controller-link/controller-requests.ts';
 import type { Partition } from '../partitions/partition.ts';
 import { withAudit } from '../requests/forwarding/forward.ts';
-import { summarizeReplica } from '../requests/replica-summary.ts';
+import { summarizeReplica } from '../requests/reading/replica-summary.ts';
 import type { Services } from '../requests/services.ts';
 
 /** Handlers that compare and repair replicas. */

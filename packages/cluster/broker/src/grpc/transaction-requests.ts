@@ -16,8 +16,8 @@ import {
   InitProducerIdResponse,
   ListTransactionsResponse,
 } from '@moldau/proto';
-import type { ClientTransactions } from '../requests/client-transactions.ts';
 import type { Services } from '../requests/services.ts';
+import type { ClientTransactions } from '../requests/transactions/client-transactions.ts';
 
 /** Handlers for producers with transactions and for operators. */
 export function transactionHandlers(services: Services): RpcHandler[] {

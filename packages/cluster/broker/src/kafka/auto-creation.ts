@@ -3,7 +3,7 @@ import { clusterConfig, copyingMirror } from '@moldau/metadata';
 import { CreateTopicsRequest, NewTopic } from '@moldau/proto';
 import type { Access } from '../access/authorization/access.ts';
 import { forwardCreateTopics } from '../requests/forwarding/topic-changes.ts';
-import { costOfCreation } from '../requests/mutation-costs.ts';
+import { costOfCreation } from '../requests/limits/mutation-costs.ts';
 import type { KafkaContext } from './kafka-context.ts';
 import type { KafkaCall } from './kafka-handler.ts';
 import { awaitServed } from './served-topics.ts';

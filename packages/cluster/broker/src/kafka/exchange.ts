@@ -1,6 +1,6 @@
 import { release } from '@moldau/base';
 import type { ClientThrottle } from '../access/quotas/client-throttle.ts';
-import type { ConnectionBytes } from '../requests/in-flight-bytes.ts';
+import type { ConnectionBytes } from '../requests/limits/in-flight-bytes.ts';
 import type { KafkaCounters } from './kafka-counters.ts';
 import type { KafkaCall } from './kafka-handler.ts';
 import type { ConnectionResponses, OpenResponseRoom, ResponseRoom } from './response-bytes.ts';

@@ -22,7 +22,7 @@ import type { Authentication } from '../access/authentication/authentication.ts'
 import type { SaslConfig } from '../access/authentication/authentication-settings.ts';
 import type { ClientQuotaManager } from '../access/quotas/client-quota-manager.ts';
 import type { ClientThrottle } from '../access/quotas/client-throttle.ts';
-import type { ConnectionBytes, InFlightBytes } from '../requests/in-flight-bytes.ts';
+import type { ConnectionBytes, InFlightBytes } from '../requests/limits/in-flight-bytes.ts';
 import type { Turn, TurnTask } from '../turn.ts';
 import { Exchange } from './exchange.ts';
 import type { KafkaApis } from './handlers.ts';

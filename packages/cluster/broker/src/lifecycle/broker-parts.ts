@@ -31,8 +31,8 @@ import type { ReleaseLedger } from '../partitions/strays/release-ledger.ts';
 import type { StrayReplicas } from '../partitions/strays/stray-replicas.ts';
 import type { Departures } from '../requests/departures.ts';
 import type { RequestContext } from '../requests/request-context.ts';
-import type { DiskWatch } from '../stalls/disk-watch.ts';
-import type { Witness } from '../stalls/witness.ts';
+import type { DiskWatch } from '../sick-parts/disk-watch.ts';
+import type { Witness } from '../sick-parts/witness.ts';
 import type { QuorumRecovery } from './quorum-recovery.ts';
 
 /** The resources that `start` opens for the broker. */

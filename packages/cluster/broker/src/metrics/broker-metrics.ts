@@ -15,7 +15,7 @@ import type { Partition } from '../partitions/partition.ts';
 import type { ReplicaManager } from '../partitions/replica-manager.ts';
 import type { ReplicationQuotas } from '../partitions/replication/replication-quotas.ts';
 import type { Durations } from '../requests/durations.ts';
-import type { SchemaValidation } from '../requests/schema-validation.ts';
+import type { SchemaValidation } from '../requests/produce/schema-validation.ts';
 import { isAtMinimum, partitionSamples } from './partition-metrics.ts';
 
 /** Metrics of a broker under the names of Kafka's, for existing dashboards. Computed at each scrape. */

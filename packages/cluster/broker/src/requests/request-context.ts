@@ -7,9 +7,9 @@ import type { ReadBudgets } from '../partitions/disk-reads.ts';
 import type { Partition } from '../partitions/partition.ts';
 import type { PeerSilence } from '../partitions/peer-silence.ts';
 import type { Turn } from '../turn.ts';
-import type { BatchPreparation } from './batch-preparation.ts';
-import type { SchemaValidation } from './schema-validation.ts';
-import type { TransactionStarts } from './transaction-starts.ts';
+import type { BatchPreparation } from './produce/batch-preparation.ts';
+import type { SchemaValidation } from './produce/schema-validation.ts';
+import type { TransactionStarts } from './transactions/transaction-starts.ts';
 
 /** Maximum number of items in one message of a stream, since each may need a response. No client needs more at once. */
 export const ITEMS_PER_MESSAGE_MAX = 100_000;

@@ -8,13 +8,13 @@ import type { UserCopyRights } from '../access/authorization/user-copy-rights.ts
 import type { ClientQuotaManager } from '../access/quotas/client-quota-manager.ts';
 import type { ControllerLink } from '../controller-link/controller-link.ts';
 import type { MetadataObserver } from '../controller-link/metadata-observer.ts';
-import type { ClientGroups } from './client-groups.ts';
-import type { ClientTransactions } from './client-transactions.ts';
 import type { Departures } from './departures.ts';
 import type { Durations } from './durations.ts';
-import type { InFlightBytes } from './in-flight-bytes.ts';
-import type { ProducerIds } from './producer-ids.ts';
+import type { ClientGroups } from './groups/client-groups.ts';
+import type { InFlightBytes } from './limits/in-flight-bytes.ts';
 import type { RequestContext } from './request-context.ts';
+import type { ClientTransactions } from './transactions/client-transactions.ts';
+import type { ProducerIds } from './transactions/producer-ids.ts';
 
 /** The services behind the gRPC API and the Kafka API. */
 export interface Services {

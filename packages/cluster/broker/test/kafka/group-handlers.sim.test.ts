@@ -30,7 +30,7 @@ import { Authorizer } from '../../src/access/authorization/authorizer.ts';
 import { ClientQuotaManager } from '../../src/access/quotas/client-quota-manager.ts';
 import { groupHandlers } from '../../src/kafka/handlers/group-handlers.ts';
 import { PeerSilence } from '../../src/partitions/peer-silence.ts';
-import { ClientGroups } from '../../src/requests/client-groups.ts';
+import { ClientGroups } from '../../src/requests/groups/client-groups.ts';
 import { GroupWorld } from '../support/group-world.ts';
 
 const SIZE_BYTES = 4;

@@ -4,7 +4,7 @@ import { BATCH_HEADER_BYTES, BatchBuilder, readBatchRecords, recordBatches, with
 import { Scheduler, SimCompression, SimProcess, SimRandom, SimTimers } from '@moldau/sim-host';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { BatchPreparation } from '../../src/requests/batch-preparation.ts';
+import { BatchPreparation } from '../../src/requests/produce/batch-preparation.ts';
 
 const CONFIG = topicConfig(EMPTY_IMAGE, 't');
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { InFlightBytes } from '../../src/requests/in-flight-bytes.ts';
+import { InFlightBytes } from '../../src/requests/limits/in-flight-bytes.ts';
 
 class Stream {
   paused = false;

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { mapGroups } from '../../src/requests/map-groups.ts';
+import { mapGroups } from '../../src/requests/groups/map-groups.ts';
 
 test('groups of a request: only a few are worked on at once, and the results keep their order', async () => {
   const groups = Array.from({ length: 20_000 }, (_, index) => index);

@@ -231,12 +231,16 @@ export const MUTATIONS: Readonly<Record<string, readonly Mutation[]>> = {
   ],
   /** A new leader returns an end offset that may lie below an acknowledged record. */
   'list-offsets-before-applied-hw': [
-    { file: 'cluster/broker/src/requests/list-offsets.ts', find: '!leader.reachedEpochStart', replace: 'false' },
+    {
+      file: 'cluster/broker/src/requests/reading/list-offsets.ts',
+      find: '!leader.reachedEpochStart',
+      replace: 'false',
+    },
   ],
   /** A resent batch is acknowledged before the original is replicated. */
   'duplicate-answered-before-hw': [
     {
-      file: 'cluster/broker/src/requests/produce.ts',
+      file: 'cluster/broker/src/requests/produce/produce.ts',
       find: 'if (verifying === undefined)',
       replace:
         "if (outcome.kind === 'duplicate' && ask.acks !== ACKS_NONE) return { kind: 'done', partition, baseOffset: outcome.baseOffset, appendTimeMs, acknowledged: 'flushed' }; if (verifying === undefined)",
@@ -958,14 +962,14 @@ export const MUTATIONS: Readonly<Record<string, readonly Mutation[]>> = {
   ],
   'leader-stays-on-stuck-disk': [
     {
-      file: 'cluster/broker/src/stalls/witness.ts',
+      file: 'cluster/broker/src/sick-parts/witness.ts',
       find: 'const STUCK_FACTOR = 2.25;',
       replace: 'const STUCK_FACTOR = Infinity;',
     },
   ],
   'no-routine-pings': [
     {
-      file: 'cluster/broker/src/stalls/peer-pings.ts',
+      file: 'cluster/broker/src/sick-parts/peer-pings.ts',
       find: 'this.#routineMs >= ROUTINE_MS',
       replace: 'false',
     },

@@ -17,9 +17,9 @@ import {
   BATCH_OVERHEAD_BYTES,
   type ProduceOutcome,
   produce as produceBatches,
-} from '../../requests/produce.ts';
-import { ACKS_NONE } from '../../requests/produce-leader.ts';
-import type { ProduceRejection } from '../../requests/record-rules.ts';
+} from '../../requests/produce/produce.ts';
+import { ACKS_NONE } from '../../requests/produce/produce-leader.ts';
+import type { ProduceRejection } from '../../requests/produce/record-rules.ts';
 import { type KafkaContext, LeaderHints, topicFor } from '../kafka-context.ts';
 import { type KafkaCall, type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';
 

@@ -1,8 +1,8 @@
 import { type ErrorCode, errorNumber, RequestError } from '@moldau/base';
 import { listOffsets, type RequestOf, type ResponseInput } from '@moldau/kafka-protocol';
 import type { Access } from '../../access/authorization/access.ts';
-import { inTurns } from '../../requests/in-turns.ts';
-import { findOffset, type OffsetSearch } from '../../requests/list-offsets.ts';
+import { inTurns } from '../../requests/limits/in-turns.ts';
+import { findOffset, type OffsetSearch } from '../../requests/reading/list-offsets.ts';
 import { type KafkaContext, topicFor } from '../kafka-context.ts';
 import { type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';
 

@@ -1,8 +1,8 @@
 import { NO_LEADER_EPOCH, type Offset, outcomeNumber } from '@moldau/base';
 import type { FetchedTopic, PartitionsWanted } from '@moldau/coordinators';
 import { offsetFetch } from '@moldau/kafka-protocol';
-import { type ClientGroups, rejectedTopic } from '../../requests/client-groups.ts';
-import { Repeats } from '../../requests/repeats.ts';
+import { type ClientGroups, rejectedTopic } from '../../requests/groups/client-groups.ts';
+import { Repeats } from '../../requests/limits/repeats.ts';
 import type { GroupsOf } from '../../requests/services.ts';
 import { type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';
 

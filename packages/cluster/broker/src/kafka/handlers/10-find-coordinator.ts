@@ -1,6 +1,6 @@
 import { type ErrorCode, outcomeNumber, RequestError } from '@moldau/base';
 import { findCoordinator } from '@moldau/kafka-protocol';
-import { CUT_OFF_MESSAGE, doubtsCoordinator } from '../../requests/cut-off-coordinators.ts';
+import { CUT_OFF_MESSAGE, doubtsCoordinator } from '../../requests/groups/cut-off-coordinators.ts';
 import { type KafkaContext, kafkaNode } from '../kafka-context.ts';
 import { type KafkaCall, type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';
 

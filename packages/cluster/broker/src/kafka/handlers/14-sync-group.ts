@@ -1,7 +1,7 @@
 import { outcomeNumber } from '@moldau/base';
 import { rejectedSync } from '@moldau/coordinators';
 import { syncGroup } from '@moldau/kafka-protocol';
-import { type CutOffView, whileCoordinator } from '../../requests/cut-off-coordinators.ts';
+import { type CutOffView, whileCoordinator } from '../../requests/groups/cut-off-coordinators.ts';
 import type { GroupsOf } from '../../requests/services.ts';
 import { type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';
 

@@ -1,8 +1,8 @@
 import { NO_ERROR, outcomeNumber } from '@moldau/base';
 import { NO_BYTES } from '@moldau/coordinators';
 import { describeGroups, type ResponseInput } from '@moldau/kafka-protocol';
-import type { ClientGroups } from '../../requests/client-groups.ts';
-import { Repeats } from '../../requests/repeats.ts';
+import type { ClientGroups } from '../../requests/groups/client-groups.ts';
+import { Repeats } from '../../requests/limits/repeats.ts';
 import type { GroupsOf } from '../../requests/services.ts';
 import { groupOperations, OPERATIONS_NOT_REQUESTED } from '../authorized-operations.ts';
 import { type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';

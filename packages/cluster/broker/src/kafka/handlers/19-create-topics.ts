@@ -3,8 +3,8 @@ import { createTopics, type RequestOf, type ResponseInput, ZERO_UUID } from '@mo
 import { describeConfigs, type ResolvedConfig } from '@moldau/metadata';
 import { type CreatedTopic, CreateTopicsRequest, NewTopic } from '@moldau/proto';
 import { forwardCreateTopics } from '../../requests/forwarding/topic-changes.ts';
-import { costOfCreation } from '../../requests/mutation-costs.ts';
-import { findDuplicates } from '../../requests/repeats.ts';
+import { costOfCreation } from '../../requests/limits/mutation-costs.ts';
+import { findDuplicates } from '../../requests/limits/repeats.ts';
 import { changeCluster, mutationRejection, toErrorFields } from '../administration.ts';
 import { CONFIG_SOURCES } from '../config-resources.ts';
 import type { KafkaContext } from '../kafka-context.ts';

@@ -1,7 +1,7 @@
 import { errorNumber, NO_ERROR, RequestError } from '@moldau/base';
 import { deleteRecords, type RequestOf, type ResponseInput } from '@moldau/kafka-protocol';
 import type { Access } from '../../access/authorization/access.ts';
-import { deleteRecords as deleteBelow } from '../../requests/delete-records.ts';
+import { deleteRecords as deleteBelow } from '../../requests/admin/delete-records.ts';
 import { type KafkaContext, topicFor } from '../kafka-context.ts';
 import { type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';
 

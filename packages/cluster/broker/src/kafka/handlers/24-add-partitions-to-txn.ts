@@ -1,5 +1,5 @@
 import { addPartitionsToTxn, type RequestOf, type ResponseInput } from '@moldau/kafka-protocol';
-import type { ClientTransactions } from '../../requests/client-transactions.ts';
+import type { ClientTransactions } from '../../requests/transactions/client-transactions.ts';
 import type { KafkaContext } from '../kafka-context.ts';
 import { type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';
 import { transactionError } from '../transaction-errors.ts';

@@ -3,7 +3,7 @@ import { type RequestOf, writeTxnMarkers } from '@moldau/kafka-protocol';
 import type { TransactionEnd } from '@moldau/log';
 import { topicByName } from '@moldau/metadata';
 import { unknownTopicHere } from '../../requests/leadership.ts';
-import { MARKERS_MAX, writeMarker } from '../../requests/transaction-markers.ts';
+import { MARKERS_MAX, writeMarker } from '../../requests/transactions/transaction-markers.ts';
 import type { KafkaContext } from '../kafka-context.ts';
 import { type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';
 

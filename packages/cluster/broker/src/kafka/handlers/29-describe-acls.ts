@@ -1,7 +1,7 @@
 import { RequestError } from '@moldau/base';
 import { describeAcls, type ResponseInput } from '@moldau/kafka-protocol';
 import { aclFilterFromKafka, aclToKafka, type KafkaAcl } from '@moldau/proto';
-import { listAcls } from '../../requests/acls.ts';
+import { listAcls } from '../../requests/security/acls.ts';
 import { toErrorFields } from '../administration.ts';
 import type { KafkaContext } from '../kafka-context.ts';
 import { type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';

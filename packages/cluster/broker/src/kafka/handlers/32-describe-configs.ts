@@ -4,9 +4,9 @@ import type { ResolvedConfig } from '@moldau/metadata';
 import type { ConfigType } from '@moldau/settings';
 import { isSecret } from '@moldau/settings';
 import type { Access } from '../../access/authorization/access.ts';
-import { describeResource, RESOURCES_MAX } from '../../requests/describe-configs.ts';
+import { describeResource, RESOURCES_MAX } from '../../requests/admin/describe-configs.ts';
 import { checkCurrent } from '../../requests/leadership.ts';
-import { Repeats } from '../../requests/repeats.ts';
+import { Repeats } from '../../requests/limits/repeats.ts';
 import { describeLoggers } from '../broker-loggers.ts';
 import {
   BROKER,

@@ -1,6 +1,6 @@
 import { errorNumber, present, RequestError } from '@moldau/base';
 import { alterReplicaLogDirs } from '@moldau/kafka-protocol';
-import { requestDiskMoves } from '../../requests/request-disk-moves.ts';
+import { requestDiskMoves } from '../../requests/admin/request-disk-moves.ts';
 import type { KafkaContext } from '../kafka-context.ts';
 import { type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';
 

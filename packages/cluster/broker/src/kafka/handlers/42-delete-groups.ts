@@ -1,6 +1,6 @@
 import { outcomeNumber } from '@moldau/base';
 import { deleteGroups } from '@moldau/kafka-protocol';
-import { mapGroups } from '../../requests/map-groups.ts';
+import { mapGroups } from '../../requests/groups/map-groups.ts';
 import type { GroupsOf } from '../../requests/services.ts';
 import { type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';
 

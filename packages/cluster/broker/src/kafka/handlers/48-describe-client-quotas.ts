@@ -1,8 +1,8 @@
 import { errorNumber, NO_ERROR, RequestError } from '@moldau/base';
 import { describeClientQuotas, type RequestOf } from '@moldau/kafka-protocol';
 import type { QuotaFilter, QuotaMatch } from '@moldau/proto';
-import { describeClientQuotas as describe } from '../../requests/client-quotas.ts';
 import { checkCurrent } from '../../requests/leadership.ts';
+import { describeClientQuotas as describe } from '../../requests/security/client-quotas.ts';
 import type { KafkaContext } from '../kafka-context.ts';
 import { type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';
 

@@ -1,9 +1,9 @@
 import { NO_ERROR, RequestError } from '@moldau/base';
 import { describeUserScramCredentials } from '@moldau/kafka-protocol';
 import { checkCurrent } from '../../requests/leadership.ts';
-import { describeScramCredentials } from '../../requests/scram-credentials.ts';
-import { describeTeams } from '../../requests/teams.ts';
-import { exportUsers } from '../../requests/user-copies.ts';
+import { exportUsers } from '../../requests/mirrors/user-copies.ts';
+import { describeScramCredentials } from '../../requests/security/scram-credentials.ts';
+import { describeTeams } from '../../requests/security/teams.ts';
 import { toErrorFields } from '../administration.ts';
 import type { KafkaContext } from '../kafka-context.ts';
 import { type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';

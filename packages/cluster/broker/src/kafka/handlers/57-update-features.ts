@@ -1,7 +1,7 @@
 import { RequestError } from '@moldau/base';
 import { type RequestOf, updateFeatures } from '@moldau/kafka-protocol';
 import { forwardUpdateFeatures } from '../../requests/forwarding/cluster-changes.ts';
-import { findDuplicates } from '../../requests/repeats.ts';
+import { findDuplicates } from '../../requests/limits/repeats.ts';
 import { changeCluster, toErrorFields } from '../administration.ts';
 import { builtInLevel, KAFKA_FEATURES } from '../features.ts';
 import type { KafkaContext } from '../kafka-context.ts';

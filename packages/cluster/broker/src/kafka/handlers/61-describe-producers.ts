@@ -1,8 +1,8 @@
 import { errorNumber, NO_ERROR, RequestError } from '@moldau/base';
 import { describeProducers } from '@moldau/kafka-protocol';
 import type { Access } from '../../access/authorization/access.ts';
-import { describeProducers as describe } from '../../requests/describe-producers.ts';
-import { Repeats } from '../../requests/repeats.ts';
+import { Repeats } from '../../requests/limits/repeats.ts';
+import { describeProducers as describe } from '../../requests/transactions/describe-producers.ts';
 import { type KafkaContext, topicFor } from '../kafka-context.ts';
 import { type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';
 

@@ -1,6 +1,6 @@
 import { NO_ERROR, outcomeNumber } from '@moldau/base';
 import { describeTransactions, type ResponseInput } from '@moldau/kafka-protocol';
-import { Repeats } from '../../requests/repeats.ts';
+import { Repeats } from '../../requests/limits/repeats.ts';
 import type { KafkaContext } from '../kafka-context.ts';
 import { type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';
 

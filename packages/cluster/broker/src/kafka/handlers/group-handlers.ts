@@ -1,4 +1,4 @@
-import type { CutOffView } from '../../requests/cut-off-coordinators.ts';
+import type { CutOffView } from '../../requests/groups/cut-off-coordinators.ts';
 import type { GroupsOf } from '../../requests/services.ts';
 import type { KafkaHandler } from '../kafka-handler.ts';
 import { offsetCommitHandler } from './08-offset-commit.ts';

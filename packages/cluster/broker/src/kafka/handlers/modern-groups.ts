@@ -5,8 +5,8 @@ import {
   type ModernGroupType,
   type ModernHeartbeatOutcome,
 } from '@moldau/coordinators';
-import type { ClientGroups } from '../../requests/client-groups.ts';
-import { Repeats } from '../../requests/repeats.ts';
+import type { ClientGroups } from '../../requests/groups/client-groups.ts';
+import { Repeats } from '../../requests/limits/repeats.ts';
 import { groupOperations, OPERATIONS_NOT_REQUESTED } from '../authorized-operations.ts';
 
 // Responses that consumer groups of KIP-848 and share groups have in common.

@@ -14,10 +14,10 @@ import {
   MirrorSourceResponse,
 } from '@moldau/proto';
 import type { Access } from '../../access/authorization/access.ts';
-import { mapGroups } from '../../requests/map-groups.ts';
-import { answerTarget } from '../../requests/mirror-records.ts';
-import { describePositions } from '../../requests/mirrored-positions.ts';
-import { Repeats } from '../../requests/repeats.ts';
+import { mapGroups } from '../../requests/groups/map-groups.ts';
+import { Repeats } from '../../requests/limits/repeats.ts';
+import { answerTarget } from '../../requests/mirrors/mirror-records.ts';
+import { describePositions } from '../../requests/mirrors/mirrored-positions.ts';
 import { toErrorFields } from '../administration.ts';
 import type { KafkaContext } from '../kafka-context.ts';
 import { type KafkaCall, type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';

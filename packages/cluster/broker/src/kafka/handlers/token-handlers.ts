@@ -13,7 +13,7 @@ import {
   expireToken,
   renewToken,
   type TokenWithSecret,
-} from '../../requests/delegation-tokens.ts';
+} from '../../requests/security/delegation-tokens.ts';
 import type { KafkaContext } from '../kafka-context.ts';
 import { type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';
 

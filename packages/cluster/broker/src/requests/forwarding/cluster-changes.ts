@@ -34,7 +34,7 @@ import {
 } from '@moldau/proto';
 import type { ClusterAction } from '../../access/authorization/permissions.ts';
 import { askController, changeMetadata } from '../../controller-link/controller-requests.ts';
-import { checkAuthorizer } from '../acls.ts';
+import { checkAuthorizer } from '../security/acls.ts';
 import { type Change, type Forward, type Forwarding, withAudit } from './forward.ts';
 
 export const forwardCreateAcls: Forward<CreateAclsRequest, CreateAclsResponse> = withAuthorizer(

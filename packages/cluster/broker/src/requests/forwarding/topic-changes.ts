@@ -10,7 +10,7 @@ import {
 import { Screening } from '../../access/authorization/screening.ts';
 import { topicDeletionRejection } from '../../access/authorization/topic-deletion.ts';
 import { changeMetadata } from '../../controller-link/controller-requests.ts';
-import { costOfCreation, costOfDeletion, costOfGrowth } from '../mutation-costs.ts';
+import { costOfCreation, costOfDeletion, costOfGrowth } from '../limits/mutation-costs.ts';
 import { deleteTopics } from './delete-topics.ts';
 import { type Change, deniedOutcome, type Forwarding, withAudit } from './forward.ts';
 

@@ -1,0 +1,21 @@
+import { enforce, RequestError, requiredLevel } from '@moldau/base';
+import { allMemberships, allowsTeams } from '@moldau/metadata';
+import type { DescribeTeamsResponse } from '@moldau/proto';
+import type { Caller } from '../../access/authorization/access.ts';
+import { checkCurrent } from '../leadership.ts';
+import type { Services } from '../services.ts';
+
+/** Returns the stored memberships, and what the settings of this broker say about teams. @throws RequestError */
+export function describeTeams(
+  { authorizer, requests, hasTokenTeams }: Services,
+  caller: Caller,
+): DescribeTeamsResponse {
+  enforce(authorizer.admit(caller).clusterRejection('describeTeams'));
+  checkCurrent(requests.isCurrent);
+  const { features, teams } = requests.image();
+  if (!allowsTeams(features)) throw new RequestError('UNSUPPORTED_VERSION', `Teams need ${requiredLevel(17)}`);
+  const memberships = allMemberships(teams).sort((left, right) =>
+    (left.team === right.team ? left.user < right.user : left.team < right.team) ? -1 : 1,
+  );
+  return { memberships, superTeams: authorizer.policy.superTeams, hasTokenTeams };
+}
