@@ -113,6 +113,9 @@ export class TaskLoop {
       await this.#resetWriter();
       if (!this.#stop.aborted) this.#fetch().catch(fail);
       while (!this.#stop.aborted) await this.#step().catch((error: unknown) => this.#recover(error));
+      // The purge ends at the last commit, so that must be past the markers that have arrived.
+      this.#positionsAtMs = 0;
+      await this.#notifier.wait(0, () => this.#observe());
       await this.#commitAll().catch((error: unknown) => {
         if (!this.#isRecoverable(error)) throw error;
         logger.warn('streams.last_commit_failed', { err: error });

@@ -52,6 +52,25 @@ describe.each([
   });
 });
 
+test('an application that is closed at its last result purges the marker behind that record too', async () => {
+  const { run, say, admin } = await stage({ partitions: 1 });
+  const counted = Promise.withResolvers<void>();
+  const builder = streams();
+  builder
+    .stream(WORDS)
+    .groupBy((word) => word, string())
+    .count({ store: 'totals' })
+    .toStream()
+    .peek(() => counted.resolve());
+  const app = await run(builder);
+  await say('a');
+  await counted.promise;
+  await app.close();
+  const name = (await admin.listTopics()).find((each) => each.endsWith('repartition')) ?? '';
+  const [start] = await admin.listOffsets([{ topic: name, partition: 0, at: 'earliest' }]);
+  expect(start?.offset).toBe(2n);
+});
+
 describe('bad records', () => {
   function parsing() {
     const builder = streams();
