@@ -13,10 +13,7 @@ export interface BenchOptions {
 }
 
 export const BENCH_USAGE = `Usage: npm run bench -- [options]
-       npm run bench -- connections [options]
        npm run bench -- clients [options]
-       npm run bench -- compaction [options]
-       npm run bench -- restore [options]
        npm run bench -- faults [options]
        npm run bench -- full-load [options]
        npm run bench -- growth [LOAD...]
@@ -29,9 +26,9 @@ export const BENCH_USAGE = `Usage: npm run bench -- [options]
        npm run bench -- --against kafka,nats [options]
 
 Without a command, measures a local cluster of three brokers, and the limits of this machine's disk and network.
-"connections" measures one broker with thousands of Kafka connections, "clients" compares clients for JavaScript,
-"compaction" measures the cleaner, "growth" the cost of ten times the work, "streams" compares @moldau/streams with
-Kafka Streams, "search" searches ten million records in the console, and "--against" compares Moldau with other systems.
+"clients" compares clients for JavaScript, and "growth" measures the cost of ten times the work. "streams" compares
+@moldau/streams with Kafka Streams, "search" searches ten million records in the console, and "--against" compares Moldau
+with other systems.
 "faults" measures how long a sick part stops partitions, and "full-load" checks that no busy broker is demoted.
 "page" measures the tables of the performance page. Add --help to these for their options.
 

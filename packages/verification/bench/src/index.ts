@@ -3,5 +3,5 @@ export { LoneKafka } from './against/contestants/lone-kafka.ts';
 export { kafkaJars } from './against/rivals.ts';
 export { ACCOUNTS, OPENING_SUM } from './backup/bank.ts';
 export { DrillCluster } from './backup/drill-cluster.ts';
-export { KafkaPeer } from './connections/kafka-peer.ts';
+export { KafkaPeer } from './kafka-peer.ts';
 export { SEAWEED, seaweedBucket, startSeaweed } from './storage/seaweed.ts';

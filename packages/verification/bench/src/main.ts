@@ -25,11 +25,8 @@ const TMPFS_TYPE = 0x01021994;
 for (const name of STOP_SIGNALS) process.on(name, () => process.listenerCount(name) === 1 && process.exit(1));
 
 // These benchmarks have their own options.
-if (process.argv[2] === 'connections') await import('./connections/main.ts');
-else if (process.argv[2] === 'backup') await import('./backup/main.ts');
+if (process.argv[2] === 'backup') await import('./backup/main.ts');
 else if (process.argv[2] === 'clients') await import('./clients/main.ts');
-else if (process.argv[2] === 'compaction') await import('./compaction/main.ts');
-else if (process.argv[2] === 'restore') await import('./restore/main.ts');
 else if (process.argv[2] === 'faults') await import('./faults/main.ts');
 else if (process.argv[2] === 'full-load') await import('./full-load/main.ts');
 else if (process.argv[2] === 'growth') await import('./growth/main.ts');

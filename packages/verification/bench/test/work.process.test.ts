@@ -7,7 +7,7 @@ import { createTopics, decodeResponse, produce } from '@moldau/kafka-protocol';
 import { LocalCluster } from '@moldau/local-cluster';
 import { BATCH_HEADER_BYTES, BatchBuilder, compress, withRecords } from '@moldau/records';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { KafkaPeer } from '../src/connections/kafka-peer.ts';
+import { KafkaPeer } from '../src/kafka-peer.ts';
 import { WORK_COUNTER, type WorkCounts, workCountsOf } from '../src/work/work-counts.ts';
 
 // Cost of a batch, in counts that do not depend on the machine.

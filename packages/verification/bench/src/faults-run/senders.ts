@@ -6,9 +6,9 @@ import { nativeChecksum } from '@moldau/host';
 import { decodeResponse, produce } from '@moldau/kafka-protocol';
 import { DevError } from '@moldau/local-cluster';
 import { BatchBuilder } from '@moldau/records';
-import { KafkaPeer } from '../connections/kafka-peer.ts';
 import { ZONES } from '../faults/faults.ts';
 import type { Sender } from '../faults/steps.ts';
+import { KafkaPeer } from '../kafka-peer.ts';
 import { type Acknowledgement, PARTITIONS, PROMPT_MS } from './acknowledgements.ts';
 import { connectOver, kafkaAddress } from './zone-cluster.ts';
 

@@ -2,7 +2,7 @@ import { nativeChecksum } from '@moldau/host';
 import { decodeResponse, fetch, initProducerId, produce } from '@moldau/kafka-protocol';
 import { DevError } from '@moldau/local-cluster';
 import { assignProducer, parseBatchHeader, sequenceAfter } from '@moldau/records';
-import type { KafkaPeer } from '../connections/kafka-peer.ts';
+import type { KafkaPeer } from '../kafka-peer.ts';
 
 const PRODUCE_VERSION = 13;
 const FETCH_VERSION = 17;

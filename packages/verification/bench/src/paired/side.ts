@@ -6,7 +6,7 @@ import { BROKERS } from '../against/contestants/contestant.ts';
 import { KEEP_SLOW_FOLLOWERS } from '../against/contestants/moldau.ts';
 import { type SecuritySetup, setUpSecurity } from '../against/contestants/moldau-security.ts';
 import { pidsOf } from '../against/process-usage.ts';
-import { KafkaPeer } from '../connections/kafka-peer.ts';
+import { KafkaPeer } from '../kafka-peer.ts';
 import { LeaderConnection } from './leader-connection.ts';
 import type { Load } from './loads.ts';
 

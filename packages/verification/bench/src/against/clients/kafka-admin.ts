@@ -1,7 +1,7 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { createTopics, decodeResponse, deleteTopics, describeConfigs, metadata, produce } from '@moldau/kafka-protocol';
 import { DevError } from '@moldau/local-cluster';
-import { KafkaPeer } from '../../connections/kafka-peer.ts';
+import { KafkaPeer } from '../../kafka-peer.ts';
 import { checkSettings, type Settings } from '../../stated-settings.ts';
 import { BROKERS, READY_DEADLINE_MS, READY_POLL_MS } from '../contestants/contestant.ts';
 
