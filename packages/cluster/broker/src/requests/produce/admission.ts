@@ -6,6 +6,7 @@ import type { RequestContext } from '../request-context.ts';
 import { isConverted } from './batch-preparation.ts';
 import type { ProduceAsk, ProduceOutcome } from './produce.ts';
 import { leaderRejection } from './produce-leader.ts';
+import type { ProduceRejection } from './record-rules.ts';
 import { scheduleRejection } from './schedule-rights.ts';
 
 // Admission decides which records of a valid batch a topic takes:
@@ -29,6 +30,42 @@ type Append = (
   timeMs?: number,
 ) => ProduceOutcome | Promise<ProduceOutcome>;
 
+/** A step that may reject records, and may have to wait for its answer. */
+interface Step {
+  /** Whether the step has to see these records. It is asked for every batch, so it must be cheap. */
+  applies(context: RequestContext, ask: ProduceAsk, partition: Partition, records: RecordBatches): boolean;
+  run(
+    context: RequestContext,
+    ask: ProduceAsk,
+    partition: Partition,
+    records: RecordBatches,
+  ): Promise<ProduceRejection | undefined> | ProduceRejection | undefined;
+}
+
+/** The steps between the topic's rules for records and the ids of jobs, in their order. */
+const STEPS: readonly Step[] = [
+  {
+    applies: (_context, { scheduleAuthor }) => scheduleAuthor !== undefined,
+    run: (context, { scheduleAuthor }, _partition, records) =>
+      scheduleAuthor && scheduleRejection(context, scheduleAuthor, records),
+  },
+  {
+    applies: (_context, _ask, { config }) => config.schemaRules !== undefined,
+    run(context, ask, partition, records) {
+      const { topic, config, log, foreignIdEnd } = partition;
+      // The log answers other batches without an append. A duplicate must get its offset, whatever the registry says by now.
+      const isNew = records.batches.every(({ header }) => log.isNextOfProducer(header, foreignIdEnd));
+      if (!isNew || config.schemaRules === undefined) return undefined;
+      const of = { topic, rules: config.schemaRules };
+      return leaderRejection(context, ask, partition) ?? context.validation.rejection(records, of);
+    },
+  },
+  {
+    applies: (context, _ask, partition, records) => context.queues().storage.mayReject(partition, records),
+    run: (context, _ask, partition, records) => context.queues().storage.rejection(partition, records),
+  },
+];
+
 /**
  * Rejects the records, or passes those that the topic takes to `append`. It makes that call itself, because no other batch
  * may come between a decision and its append.
@@ -41,13 +78,10 @@ export function admit(
   append: Append,
 ): ProduceOutcome | Promise<ProduceOutcome> {
   const { preparation } = context;
-  const { storage, deduplication } = context.queues();
+  const { deduplication } = context.queues();
   const { config } = partition;
   const mustWait =
-    ask.scheduleAuthor !== undefined ||
-    config.schemaRules !== undefined ||
-    ask.earlier.isBusy(partition) ||
-    storage.mayReject(partition, records);
+    ask.earlier.isBusy(partition) || STEPS.some((step) => step.applies(context, ask, partition, records));
   const begun = mustWait ? undefined : preparation.prepare(records, config);
   const appendIfLeader = (kept: RecordBatches, timeMs?: number): ReturnType<Append> =>
     leaderRejection(context, ask, partition) ?? append(context, ask, partition, kept, timeMs);
@@ -60,19 +94,9 @@ export function admit(
   return ask.earlier.run(partition, async () => {
     const kept = await (begun ?? preparation.prepare(records, config));
     if ('kind' in kept) return kept;
-    const denial = ask.scheduleAuthor && (await scheduleRejection(context, ask.scheduleAuthor, kept));
-    if (denial !== undefined) return denial;
-    // The log answers other batches without an append. A duplicate must get its offset, whatever the registry says by now.
-    if (
-      config.schemaRules !== undefined &&
-      kept.batches.every(({ header }) => partition.log.isNextOfProducer(header, partition.foreignIdEnd))
-    ) {
-      const of = { topic: partition.topic, rules: config.schemaRules };
-      const rejection = leaderRejection(context, ask, partition) ?? (await context.validation.rejection(kept, of));
-      if (rejection !== undefined) return rejection;
-    }
-    if (storage.mayReject(partition, kept)) {
-      const rejection = await storage.rejection(partition, kept);
+    for (const step of STEPS) {
+      if (!step.applies(context, ask, partition, kept)) continue;
+      const rejection = await step.run(context, ask, partition, kept);
       if (rejection !== undefined) return leaderRejection(context, ask, partition) ?? rejection;
     }
     countConversions(partition, records, config);
