@@ -26,16 +26,8 @@ const CRC_AT = 12;
 /** For each kind of checked file: the type code in its header, and the version of its payload. */
 const CHECKED_FILE_KINDS = {
   meta: { code: 1, version: 1 },
-  /** Version 2: segments have two times instead of the timestamp of their first batch. Version 3: epochs. */
-  checkpoint: { code: 2, version: 3 },
-  /** Version 4 of a checkpoint: some logs are compacted. Reads of a `checkpoint` accept it too. */
-  compactedCheckpoint: { code: 2, version: 4 },
-  /** Version 5 of a checkpoint: some logs have transactions. Reads of a `checkpoint` accept it too. */
-  transactionalCheckpoint: { code: 2, version: 5 },
-  /** Version 6 of a checkpoint: small logs may be in the shared file. Reads of a `checkpoint` accept it too. */
-  sharingCheckpoint: { code: 2, version: 6 },
-  /** Version 7 of a checkpoint: some logs have a lineage. Reads of a `checkpoint` accept it too. */
-  lineageCheckpoint: { code: 2, version: 7 },
+  /** The payload of each version begins with that of the version before, so one decoder reads them all. */
+  checkpoint: { code: 2, version: 7 },
   clean: { code: 3, version: 1 },
   damaged: { code: 4, version: 1 },
   /** The producer state of a log. Version 2 has no leader epochs, and adds the highest producer id that has expired. */
@@ -44,6 +36,9 @@ const CHECKED_FILE_KINDS = {
   /** Version 2 can leave the parity of a batch unknown. */
   parity: { code: 7, version: 2 },
 } as const;
+/** The version of the checkpoints of the first release; see `old-formats/`. */
+const CHECKPOINT_VERSION_MIN = 3;
+
 export type CheckedFileKind = keyof typeof CHECKED_FILE_KINDS;
 
 export interface FilePorts {
@@ -159,9 +154,8 @@ function decode(bytes: Uint8Array, kind: CheckedFileKind, checksum: Checksum): U
   const payload = reader.bytes(length);
   const known = CHECKED_FILE_KINDS[kind];
   if (magic !== MAGIC || code !== known.code) throw new MalformedBytesError(`not a ${kind} file`);
-  const isLaterCheckpoint =
-    kind === 'checkpoint' && version > known.version && version <= CHECKED_FILE_KINDS.lineageCheckpoint.version;
-  if (version !== known.version && !isLaterCheckpoint)
+  const versionMin = kind === 'checkpoint' ? CHECKPOINT_VERSION_MIN : known.version;
+  if (version < versionMin || version > known.version)
     throw new MalformedBytesError(
       `version ${version} of a ${kind} file is not supported; this program reads ${known.version}`,
     );

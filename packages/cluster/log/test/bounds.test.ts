@@ -31,7 +31,7 @@ test('bounds: superseded values go as ever, but the time of a tombstone runs onl
   const world = new LogWorld('cleanable');
   const directory = await world.open();
   const log = await createLog(world, directory, { ...COMPACTED, isTiered: true });
-  directory.allowCompaction(() => ({ ...LIMITS, backoffMs: 60_000 }));
+  directory.startCompaction(() => ({ ...LIMITS, backoffMs: 60_000 }));
   const compactedWith = async (cleanableEnd: number): Promise<string[]> => {
     log.setBounds({ evictableEnd: 0, cleanableEnd });
     for (let count = 0; count < 20; count++) put(log, [['other', FILLER]]);

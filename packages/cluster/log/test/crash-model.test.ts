@@ -94,7 +94,7 @@ class Run {
     // In three of five seeds, logs use the shared file. They leave it for their size, for the budget, or hardly ever.
     const sharing = [{ sharedLogBytesMax: 3_000 }, { sharedBytesMax: 4_000, evictedLogsMax: 1 }, {}][seed % 5];
     this.world.config = { ...this.world.config, ...sharing };
-    this.world.isPooling = sharing !== undefined;
+    this.world.hasSharedFile = sharing !== undefined;
     // In three of seven seeds, checkpoints capture logs ahead.
     if (seed % 7 < 3) this.world.config = { ...this.world.config, sliceLogs: 1 };
     // A log uses direct I/O only when its last read is two checkpoints ago.
@@ -137,7 +137,6 @@ class Run {
   }
 
   async #change(step: Extract<Step, { partition: number }>): Promise<void> {
-    if (this.world.isPooling && this.world.disk.directIoBlockBytes !== undefined) this.#directory?.allowLineage();
     const log = this.log(step.partition);
     const model = this.model(step.partition);
     switch (step.kind) {
@@ -301,7 +300,7 @@ describe('data directory with random crashes', () => {
     const property = fc.asyncProperty(historyArbitrary, fc.constantFrom(64, 512), async ([seed, steps], blockBytes) => {
       const run = new Run(seed, blockBytes);
       await run.perform(steps);
-      if (!run.world.isPooling) segmentWrites += run.world.disk.directWriteCount;
+      if (!run.world.hasSharedFile) segmentWrites += run.world.disk.directWriteCount;
     });
     await fc.assert(property, { numRuns: 200 });
     expect(segmentWrites).toBeGreaterThan(100);
@@ -313,7 +312,7 @@ test('data directory: a producer whose remaining batches are all below the start
   const run = new Run(0);
   await run.perform([
     append(5),
-    { kind: 'pass', durationMs: 0.2 },
+    { kind: 'pass', durationMs: 1 },
     { kind: 'retain', partition: 1, share: 0.17 },
     ...[1, 1, 1, 1, 4].map(append),
     { kind: 'truncate', partition: 1, share: 0.39 },

@@ -12,6 +12,19 @@ const LARGE = 'x'.repeat(1_000);
 async function follower(config: Partial<LogDirectoryConfig> = {}, topic: Partial<LogConfig> = {}) {
   const world = new LogWorld('direct');
   world.disk.directIoBlockBytes = 4096;
+  const directWrites = { '.log': 0, '.frames': 0 };
+  world.watchDisk = (disk) =>
+    watched(disk, {
+      open: async (path, options) => {
+        const file = await disk.open(path, options);
+        return watched(file, {
+          writeDurably: (position, parts, io) => {
+            if (io === 'direct') directWrites[path.includes('.frames') ? '.frames' : '.log']++;
+            return file.writeDurably(position, parts, io);
+          },
+        });
+      },
+    });
   world.config = {
     ...SMALL,
     directBytesMin: LARGE.length,
@@ -25,13 +38,13 @@ async function follower(config: Partial<LogDirectoryConfig> = {}, topic: Partial
   const log = await world.settle(directory.create({ topicId: TOPIC, partition: 0, incarnation: 1, config: logConfig }));
   followed(log, batchOf(['first']));
   await world.settle(directory.checkpoint());
-  /** Flushes a record, and returns the number of its writes with direct I/O. */
+  /** Flushes a record, and returns the number of its writes to a segment with direct I/O. */
   const flush = async (value = LARGE, append: typeof followed | typeof appended = followed): Promise<number> => {
-    const before = world.disk.directWriteCount;
+    const before = directWrites['.log'];
     append(log, batchOf([value]));
     await world.pass(100);
     expect(log.flushedEnd).toBe(log.endOffset);
-    return world.disk.directWriteCount - before;
+    return directWrites['.log'] - before;
   };
   const last = (ending: string): { path: string; size: number } => {
     const path =
@@ -42,7 +55,7 @@ async function follower(config: Partial<LogDirectoryConfig> = {}, topic: Partial
         .findLast((each) => each.endsWith(ending)) ?? '';
     return { path, size: world.disk.contents(path)?.length ?? 0 };
   };
-  return { world, directory, log, flush, last };
+  return { world, directory, log, flush, last, directWrites };
 }
 
 test('direct I/O: a file has all appends and then zeros', async () => {
@@ -136,18 +149,15 @@ describe('direct I/O of a segment', () => {
     }
   });
 
-  test.each(['checkpoint', 'start'])(
-    'is not used by a %s that truncates, for the sake of older versions',
-    async (by) => {
-      const { world, directory, log, flush } = await follower();
-      await flush();
-      await world.settle(log.truncateTo(1));
-      await flush();
-      if (by === 'start') world.kill();
-      await (by === 'start' ? world.open() : world.settle(directory.checkpoint()));
-      expect(world.disk.directWriteCount).toBe(1);
-    },
-  );
+  test.each(['checkpoint', 'start'])('is not used by a %s that truncates', async (by) => {
+    const { world, directory, log, flush, directWrites } = await follower();
+    await flush();
+    await world.settle(log.truncateTo(1));
+    await flush();
+    if (by === 'start') world.kill();
+    await (by === 'start' ? world.open() : world.settle(directory.checkpoint()));
+    expect(directWrites['.log']).toBe(1);
+  });
 
   test('is intact if the write after a truncation was torn between an offset and its epoch', async () => {
     const { world, directory, log, last } = await follower();
@@ -292,22 +302,19 @@ describe('direct I/O of a segment', () => {
 });
 
 describe('direct I/O of the journal', () => {
-  test.each([true, false])('waits for the level of its format, and obeys the setting %s', async (usesDirectIo) => {
-    const { directory, flush } = await follower({ usesDirectIo });
+  test.each([true, false])('obeys the setting %s', async (usesDirectIo) => {
+    const { directory, flush, directWrites } = await follower({ usesDirectIo });
+    directWrites['.frames'] = 0;
     expect([await flush(), await flush('small')]).toEqual([Number(usesDirectIo), 0]);
-    directory.allowPooledFiles();
-    await flush('small');
-    expect(await flush('small')).toBe(Number(usesDirectIo));
+    expect(directWrites['.frames']).toBe(2 * Number(usesDirectIo));
     expect([...directory.samples()].find(({ name }) => name === 'moldau_log_direct_io')).toMatchObject({
       value: Number(usesDirectIo),
     });
   });
 
   test.each(['.log', '.frames'])('does not hide damage to flushed records in a %s file', async (ending) => {
-    const { world, directory, log, flush, last } = await follower();
-    directory.allowPooledFiles();
-    await world.pass(100);
-    expect([await flush(), await flush()]).toEqual([2, 2]);
+    const { world, log, flush, last } = await follower();
+    expect([await flush(), await flush()]).toEqual([1, 1]);
     const position = ending === '.log' ? log.sizeBytes - 1 : 70;
     await flush('small');
     world.crash();

@@ -59,7 +59,7 @@ describe('idle logs', () => {
   test('checkpoints, retention, the cleaner and the metrics visit only the log that changes', async () => {
     const world = new LogWorld(3);
     const directory = await created(world, LOG_COUNT, { ...COMPACTED, retentionMs: 1e9 });
-    directory.allowCompaction(() => LIMITS);
+    directory.startCompaction(() => LIMITS);
     const batch = (): Uint8Array => batchOf(['value'], { timestampMs: -1 });
     for (const partition of [0, 1, 599]) appended(logOf(directory, partition), batch());
     const passes = async (): Promise<void> => {
@@ -114,7 +114,7 @@ describe('idle logs', () => {
 
 test('shared file: many logs keep their records through a checkpoint in slices, with appends meanwhile', async () => {
   const world = new LogWorld(6);
-  world.isPooling = true;
+  world.hasSharedFile = true;
   const directory = await created(world, LOG_COUNT, SMALL_LOG);
   for (let round = 0; round < 3; round++) {
     for (const log of directory.logs()) appended(log, batchOf(['value']));
@@ -128,7 +128,7 @@ test('shared file: many logs keep their records through a checkpoint in slices, 
 
 test('many changed logs: no turn of a checkpoint or of retention visits more than a slice of them', async () => {
   const world = new LogWorld(7);
-  world.isPooling = true;
+  world.hasSharedFile = true;
   world.config = { ...SMALL, checkpointBytes: 1_000_000, sliceLogs: 50 };
   const directory = await created(world, LOG_COUNT, SMALL_LOG);
   for (const log of directory.logs()) appended(log, batchOf(['value']));
@@ -157,7 +157,7 @@ test.each([
   ['a deletion', (_: PartitionLog, directory: LogDirectory): unknown => directory.delete(TOPIC, 0), undefined],
 ])('many changed logs: a checkpoint includes %s of a log that it has captured ahead', async (_, change, expected) => {
   const world = new LogWorld(8);
-  world.isPooling = true;
+  world.hasSharedFile = true;
   world.config = { ...SMALL, checkpointBytes: 1_000_000, sliceLogs: 2 };
   const directory = await created(world, 8, SMALL_LOG);
   await world.pass(1_000);

@@ -619,9 +619,8 @@ describe('unreported verdict', () => {
   });
 });
 
-test.each([false, true])('spare journal files: level 11 is %s, and a full disk gets them back', async (isPooling) => {
+test('spare journal files: a full disk gets them back', async () => {
   const world = new LogWorld(1);
-  world.isPooling = isPooling;
   const freeBytesMin = 100_000;
   world.config = { ...SMALL, journalFileBytesMax: 1_000, freeBytesMin };
   const directory = await world.open();
@@ -634,7 +633,7 @@ test.each([false, true])('spare journal files: level 11 is %s, and a full disk g
     await world.pass(50);
     hadSpares ||= hasSpares();
   }
-  expect([hadSpares, hasSpares()]).toEqual([isPooling, isPooling]);
+  expect([hadSpares, hasSpares()]).toEqual([true, true]);
   appended(log, batchOf(values(10)));
   await world.pass(1_500);
   world.disk.capacityBytes = world.disk.usedBytes() + freeBytesMin - 1;
@@ -645,7 +644,7 @@ test.each([false, true])('spare journal files: level 11 is %s, and a full disk g
 
 test('spare journal files: they outlast a burst of checkpoints, but not a quiet time', async () => {
   const world = new LogWorld(1);
-  world.isPooling = true;
+  world.hasSharedFile = true;
   world.config = { ...SMALL, journalFileBytesMax: 1_000 };
   const directory = await world.open();
   const log = await world.settle(directory.create(REPLICA));

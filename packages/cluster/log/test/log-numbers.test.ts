@@ -10,8 +10,8 @@ async function setLogsCreated(world: LogWorld, nextLogNumber: number): Promise<v
   const { file } = await world.settle(readRedundantFile(ports, target, 'checkpoint'));
   if (file.kind !== 'valid') throw new Error('the checkpoint cannot be read');
   const checkpoint = { ...decodeCheckpoint(file.payload), nextLogNumber };
-  const { kind, payload } = encodeCheckpoint(checkpoint, ports.clock.wallMs());
-  await world.settle(replaceRedundantFile(ports, target, kind, payload));
+  const payload = encodeCheckpoint(checkpoint, ports.clock.wallMs());
+  await world.settle(replaceRedundantFile(ports, target, 'checkpoint', payload));
   world.kill();
 }
 

@@ -54,8 +54,8 @@ export class LogWorld {
   readonly offline: unknown[] = [];
   readonly damaged: PartitionLog[] = [];
   config: LogDirectoryConfig = SMALL;
-  /** Whether the feature level allows the shared file. */
-  isPooling = false;
+  /** Whether small logs may use the shared file. Most tests look at segments. */
+  hasSharedFile = false;
   /** Ports of the last process. */
   running: LogDirectoryPorts | undefined;
   /** Wraps the disk, so that a test can observe its operations. */
@@ -91,15 +91,13 @@ export class LogWorld {
   async open(options: OpenOptions & { readonly isReported?: boolean } = {}): Promise<LogDirectory> {
     const directory = await this.settle(this.opening(options));
     if (options.isReported !== false) await this.settle(directory.reported());
-    directory.allowDirectWrites();
-    if (this.isPooling) directory.allowPooledFiles();
     return directory;
   }
 
   /** Opens the directory without waiting, so that a test can interrupt it. */
   opening(options: OpenOptions = {}): Promise<LogDirectory> {
     const { clusterId = CLUSTER, nodeId = 1 } = options;
-    const { config } = this;
+    const config = this.hasSharedFile ? this.config : { ...this.config, sharedLogBytesMax: 0 };
     return LogDirectory.open(
       this.ports(),
       { path: PATH, clusterId, nodeId, config },

@@ -19,9 +19,7 @@ async function openAll(world: LogWorld): Promise<[LogDirectory, LogDirectory, Lo
       LogDirectory.open(ports, { path, clusterId: TOPIC, nodeId: 1, config: world.config }, events),
     );
     await world.settle(directory.reported());
-    directory.allowDirectWrites();
-    directory.allowPooledFiles();
-    directory.allowCompaction(() => LIMITS);
+    directory.startCompaction(() => LIMITS);
     return directory;
   };
   return [await open('/a'), await open('/b'), await open('/c')];
@@ -199,7 +197,6 @@ test('move: no flush counts while the commit is open', async () => {
 test('move: it fails while the replica has a new copy, and takes the lineage along', async () => {
   const world = new LogWorld('new copy');
   const [a, b] = await openAll(world);
-  for (const each of [a, b]) each.allowLineage();
   const log = await createLog(world, a);
   put(log, [['key', 'value']]);
   log.raisePurgeOffset(1);

@@ -6,7 +6,6 @@ import { LogWorld, PATH, TOPIC } from './log-world.ts';
 
 async function withCopy(world: LogWorld): Promise<[LogDirectory, PartitionLog]> {
   const directory = await world.open();
-  directory.allowLineage();
   const log = await createLog(world, directory);
   put(log, [['a', 'old'.repeat(600)]]);
   await world.settle(directory.checkpoint());

@@ -48,7 +48,6 @@ test.each([
   const world = new LogWorld(seed);
   world.config = { ...SMALL, tailBytesMax: 10_000_000, checkpointBytes: 3_000_000, sharedLogBytesMax: 0 };
   const directory = await world.open();
-  directory.allowLineage();
   const log = await createLog(world, directory, config);
   for (const offsets of appends) {
     copy(log, offsets, valueBytes);
@@ -58,21 +57,20 @@ test.each([
   await expectFlipFound(world, directory, log, offset);
 });
 
-test.each([false, true])('parities: the scrub adds them from level 18 on (file damaged: %s)', async (isDamaged) => {
+test.each(['missing', 'damaged'])('parities: the scrub writes their file again if it is %s', async (fault) => {
   const world = new LogWorld('scrub');
   world.config = { ...SMALL, scrubMs: SCRUB_MS };
-  const directory = await world.open();
-  const log = await createLog(world, directory, SMALL_LOG);
-  copy(log, [0, 1, 2, 4], 400);
-  await world.settle(directory.checkpoint());
-  await world.pass(SCRUB_MS);
-  expect(world.disk.contents(firstFile(log, 'parity'))).toBeUndefined();
-  directory.allowLineage();
-  await world.pass(SCRUB_MS);
-  if (isDamaged) {
-    world.disk.flipBit(firstFile(log, 'parity'), 16, 0);
-    await world.pass(SCRUB_MS);
-  }
+  const before = await world.open();
+  const written = await createLog(world, before, SMALL_LOG);
+  copy(written, [0, 1, 2, 4], 400);
+  await world.settle(before.checkpoint());
+  await world.settle(before.close({ clean: true }));
+  const path = firstFile(written, 'parity');
+  if (fault === 'missing') await world.settle(present(world.running, 'the process').disk.removeFile(path));
+  else world.disk.flipBit(path, 16, 0);
+  world.kill();
+  const [directory, log] = await reopen(world, SMALL_LOG);
+  await world.pass(2 * SCRUB_MS);
   await expectFlipFound(world, directory, log, 2);
 });
 
@@ -85,7 +83,6 @@ test('parities: truncations, scrubs and crashes leave none that contradicts an i
     let directory = await world.open();
     let log = await createLog(world, directory, SMALL_LOG);
     for (let step = 0; step < 40; step++) {
-      directory.allowLineage();
       if (below(3) === 0) {
         // At the end of a batch: after a crash, recovery takes a file that was truncated into a gap for a shortened one.
         const ends = (await pairsOf(world, log)).map((pair) => Number.parseInt(pair, 10) + 1);

@@ -84,7 +84,7 @@ test('stray replicas: two concurrent moves move a replica once, and a replica de
 
 test('recovery: a frame after the deletion of its log is skipped; a frame of an unknown log is an error', () => {
   const redo = new Redo(
-    { sequence: 0, nextLogNumber: 3, logs: [], writtenMs: 0, sharedFile: undefined, storesLineage: false },
+    { sequence: 0, nextLogNumber: 3, logs: [], writtenMs: 0, sharedFile: { generation: 0, sizeBytes: 0 } },
     new Map(),
     0,
   );

@@ -53,7 +53,7 @@ test.each(['deletion', 'truncation'])(
   async (change) => {
     for (let [events, isDone] = [1, false]; !isDone; events++) {
       const world = new LogWorld(3);
-      world.isPooling = true;
+      world.hasSharedFile = true;
       world.config = { ...world.config, checkpointBytes: 1e6, tailBytesMax: 0, sharedLogBytesMax: 100 };
       const directory = await world.open();
       const log = await createLog(world, directory, SMALL_LOG);

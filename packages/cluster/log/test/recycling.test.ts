@@ -13,14 +13,13 @@ const valueAt = (offset: number): string => `<${offset}>`.padEnd(954, 'x');
 const BATCH_BYTES = batchOf([valueAt(0)]).length;
 
 /** A busy log with two expired segments. One is a spare file, and the other is being written over. */
-async function recycling({ seed = 0, isAllowed = true, hasOtherNames = false } = {}) {
+async function recycling({ seed = 0, hasOtherNames = false } = {}) {
   const world = new LogWorld(seed);
   world.disk.directIoBlockBytes = 64;
   world.disk.capacityBytes = 1e7;
   world.watchDisk = (disk) => watched(disk, { hasOtherNames: () => Promise.resolve(hasOtherNames) });
   world.config = { ...SMALL, directBytesMin: 1, checkpointBytes: 1e6, sharedLogBytesMax: 0 };
   const directory = await world.open();
-  if (isAllowed) directory.allowLineage();
   const config = { ...SMALL_LOG, segmentBytesMax: SEGMENT_BATCHES * BATCH_BYTES };
   const log = await world.settle(directory.create({ topicId: TOPIC, partition: 0, incarnation: 1, config }));
   log.beginEpoch(0);
@@ -50,8 +49,8 @@ async function recycling({ seed = 0, isAllowed = true, hasOtherNames = false } =
 type Recycling = Awaited<ReturnType<typeof recycling>>;
 
 describe('a recycled segment', () => {
-  test.each([{ isAllowed: false }, { hasOtherNames: true }])('is not made with %o', async (options) => {
-    expect((await recycling(options)).holders()).toEqual([]);
+  test('is not made of a file that has other names', async () => {
+    expect((await recycling({ hasOtherNames: true })).holders()).toEqual([]);
   });
 
   const ends: Record<string, (state: Recycling) => Promise<unknown>> = {
@@ -106,7 +105,6 @@ describe('a recycled segment', () => {
     };
     world.watchDisk = (disk) => watched(disk, { hasOtherNames });
     const directory = await world.open();
-    directory.allowLineage();
     const log = await createLog(world, directory, { ...SMALL_LOG, segmentBytesMax: 1.3e6 });
     /** A segment has two batches, and a scan reads them one at a time. */
     const addSegment = (): Promise<void> => {

@@ -30,7 +30,7 @@ async function copyOf(world: LogWorld, log: PartitionLog): Promise<RefillSource>
 /** Returns a log of three epochs, with transactions across every offset, which has lost its records below 41. */
 async function shortLog(seed: string, how: 'evicted' | 'small') {
   const world = new LogWorld(seed);
-  world.isPooling = true;
+  world.hasSharedFile = true;
   const directory = await world.open();
   const log = await createLog(world, directory, TIERED);
   for (let round = 0; round < 16; round++) {
@@ -151,7 +151,7 @@ async function compactedLog(seed: string) {
   const config: LogConfig = { ...COMPACTED, isTiered: true };
   const log = await createLog(world, directory, config);
   const compact = async (cleanableEnd: number): Promise<void> => {
-    directory.allowCompaction(() => ({ ...LIMITS, backoffMs: 600_000 }));
+    directory.startCompaction(() => ({ ...LIMITS, backoffMs: 600_000 }));
     log.setBounds({ evictableEnd: 0, cleanableEnd });
     for (let rounds = 0; rounds < 3; rounds++) {
       for (let count = 0; count < 20; count++) put(log, [['other', FILLER]]);

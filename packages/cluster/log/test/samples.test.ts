@@ -88,6 +88,7 @@ test('samples: a log of level-6 has its transactions', async () => {
 
 test('samples: a log of level-11 has its transactions, which begin in the shared file', async () => {
   const world = new LogWorld('shared');
+  world.hasSharedFile = true;
   await load(world, 'level-11');
   const log = (await world.open()).get(TOPIC, 2);
   if (log === undefined) throw new Error('the log is gone');

@@ -129,7 +129,7 @@ describe('a copied history', () => {
     const { world, directory, log } = await opened({ ...CONFIG, retentionMs: -1, compaction });
     for (const age of [90, 60, 1]) copied(log, age * 1_000, keyedBatch([['k', `${age}`]]));
     await world.settle(directory.checkpoint());
-    directory.allowCompaction(() => LIMITS);
+    directory.startCompaction(() => LIMITS);
     await world.pass(2_000);
     expect(await pairsOf(world, log)).toEqual(['1 k=60', '2 k=1']);
   });
@@ -183,7 +183,7 @@ describe('odd timestamps', () => {
     const { world, directory, log } = await opened({ ...CONFIG, segmentBytesMax: 1, retentionMs: -1, compaction });
     for (const value of ['a', 'b', 'c']) log.setHighWatermark(appended(log, keyedBatch([['k', value]], {}, 1_000)));
     await world.settle(directory.checkpoint());
-    directory.allowCompaction(() => LIMITS);
+    directory.startCompaction(() => LIMITS);
     await world.pass(99_000);
     expect(await pairsOf(world, log)).toEqual(['0 k=a', '1 k=b', '2 k=c']);
     await world.pass(3_000);

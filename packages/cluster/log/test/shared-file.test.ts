@@ -9,7 +9,7 @@ import {
   type PartitionLog,
 } from '../src/index.ts';
 import { hosted } from '../src/partition/replica-log.ts';
-import { appended, batchOf, LogWorld, PATH, readAll, SMALL, SMALL_LOG, TOPIC } from './log-world.ts';
+import { appended, batchOf, LogWorld, readAll, SMALL, SMALL_LOG, TOPIC } from './log-world.ts';
 import { committed, endTransaction, send } from './transactions/transaction-world.ts';
 
 const CONFIG: LogConfig = { ...SMALL_LOG, segmentBytesMax: 1_000_000 };
@@ -24,7 +24,7 @@ class Shop {
 
   constructor(seed: number, limits: Partial<LogDirectoryConfig>) {
     this.world = new LogWorld(seed);
-    this.world.isPooling = true;
+    this.world.hasSharedFile = true;
     this.world.config = { ...SMALL, checkpointBytes: 1_000_000, scrubMs: 1_000 * HOUR_MS, ...limits };
   }
 
@@ -118,16 +118,6 @@ describe('shared file', () => {
     const visit = (): Promise<void> => Promise.resolve();
     const dump = dumpSegment(present(shop.world.running, 'the ports'), shop.shared.path, visit, { isMixed: true });
     expect((await shop.world.settle(dump)).faults).toEqual([]);
-  });
-
-  test('is not used below its feature level', async () => {
-    const world = new LogWorld(1);
-    const directory = await world.open();
-    const log = await world.settle(directory.create({ topicId: TOPIC, partition: 0, incarnation: 1, config: CONFIG }));
-    log.beginEpoch(0);
-    appended(log, batchOf(['value']));
-    await world.pass(40_000);
-    expect([hosted(log).segmentCount, world.disk.contents(`${PATH}/checkpoint`)?.[5]]).toEqual([1, 3]);
   });
 
   test('a stop with few logs writes them all to segments', async () => {

@@ -55,8 +55,6 @@ const fail = (): never => process.exit(1);
 const options = { path: process.argv[2] ?? '', clusterId: ID, nodeId: 1, config };
 const directory = await LogDirectory.open(ports, options, { onFlushed: goOn, onOffline: fail, onDamaged: fail });
 await directory.reported();
-directory.allowDirectWrites();
-directory.allowLineage();
 for (const partition of VALUE_BYTES.keys()) {
   const log =
     directory.get(ID, partition) ?? (await directory.create({ topicId: ID, partition, incarnation: 1, config: LOG }));

@@ -1,14 +1,6 @@
 import { RequestError } from '@moldau/base';
 import type { CleanerLimits, LogDirectory } from '@moldau/log';
-import {
-  allowsCompaction,
-  allowsDirectWrites,
-  allowsLineage,
-  allowsLossOffset,
-  allowsPooledFiles,
-  brokerDynamicConfig,
-  type ClusterImage,
-} from '@moldau/metadata';
+import { allowsLossOffset, brokerDynamicConfig, type ClusterImage } from '@moldau/metadata';
 import type { BrokerParts } from './broker-parts.ts';
 
 /** Share of free space below which retention does not wait for the controller. A full disk would stop all producers. */
@@ -88,14 +80,11 @@ export class DirectoryUpkeep {
     share.storage.applyRetention();
   }
 
-  /** Lets the directories use the formats that the level of `metadata.version` allows. */
+  /** Lets the directories compact, and use the formats that the level of `metadata.version` allows. */
   followFeatures({ features }: ClusterImage): void {
     for (const directory of this.#parts.directories.opened) {
-      if (allowsDirectWrites(features)) directory.allowDirectWrites();
-      if (allowsPooledFiles(features)) directory.allowPooledFiles();
-      if (allowsLineage(features)) directory.allowLineage();
       if (allowsLossOffset(features)) directory.allowLossOffset();
-      if (allowsCompaction(features)) directory.allowCompaction(() => this.#cleanerLimits());
+      directory.startCompaction(() => this.#cleanerLimits());
     }
   }
 

@@ -21,7 +21,7 @@ export class CompactedSegment {
   readonly #directory: string;
   readonly #generation: number;
   readonly #index = new SegmentIndex();
-  readonly #parities: OffsetParities | undefined;
+  readonly #parities = new OffsetParities();
   readonly #aborted: AbortedTransaction[] = [];
   /** The new segment; undefined before the first batch, which gives the segment its name. */
   #segment: Segment | undefined;
@@ -32,12 +32,7 @@ export class CompactedSegment {
   /** Highest timestamp of all batches so far, for the index. Unlike that of the segment, it includes empty batches. */
   #indexedTimestamp = -1;
 
-  constructor(
-    ports: { readonly disk: Disk; readonly checksum: Checksum },
-    directory: string,
-    { generation, hasParities }: { readonly generation: number; readonly hasParities: boolean },
-  ) {
-    this.#parities = hasParities ? new OffsetParities() : undefined;
+  constructor(ports: { readonly disk: Disk; readonly checksum: Checksum }, directory: string, generation: number) {
     this.#ports = ports;
     this.#directory = directory;
     this.#generation = generation;
@@ -59,7 +54,7 @@ export class CompactedSegment {
     const aborted = abortedBy(batch, header);
     if (aborted !== undefined) this.#aborted.push(aborted);
     this.#index.observe(header.baseOffset, segment.sizeBytes, this.#indexedTimestamp);
-    this.#parities?.add(header, segment.sizeBytes);
+    this.#parities.add(header, segment.sizeBytes);
     this.#waiting.bytes(batch);
     segment.sizeBytes += batch.length;
     segment.createdMs = Math.min(segment.createdMs, source.createdMs);
@@ -83,8 +78,7 @@ export class CompactedSegment {
     segment.abortedCount = this.#aborted.length;
     if (segment.abortedCount > 0)
       await this.#writeWhole(segment.abortedPath, encodeAborted(this.#aborted, checksum), true);
-    if (this.#parities !== undefined)
-      await writeCheckedFile(this.#ports, parityPathOf(segment), 'parity', this.#parities.bytes);
+    await writeCheckedFile(this.#ports, parityPathOf(segment), 'parity', this.#parities.bytes);
     await disk.syncDirectory(this.#directory);
     return factsOf(segment);
   }

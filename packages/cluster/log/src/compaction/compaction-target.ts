@@ -13,8 +13,6 @@ export interface CompactionTarget {
   readonly directory: string;
   readonly segments: SegmentStore;
   readonly segmentBytesMax: number;
-  /** Whether `metadata.version` allows `.parity` files. */
-  readonly hasParities: boolean;
   /**
    * The end offsets of the batches that hold the newest state of each known producer. Batches that may still be
    * truncated are not considered.

@@ -195,11 +195,8 @@ export class Compaction {
     rules: Omit<KeepRules, 'isAborted'>,
     transactions: EmptiedTransactions,
   ): Promise<{ readonly compacted: CompactedSegment; readonly isChanged: boolean }> {
-    const { directory, segments, hasParities } = this.#log;
-    const compacted = new CompactedSegment(this.#ports, directory, {
-      generation: segments.nextGeneration,
-      hasParities,
-    });
+    const { directory, segments } = this.#log;
+    const compacted = new CompactedSegment(this.#ports, directory, segments.nextGeneration);
     let isChanged = sources.length > 1;
     const onPurged = (offset: Offset): void => {
       this.#purgeOffset = Math.max(this.#purgeOffset, offset + 1);
@@ -228,7 +225,7 @@ export class Compaction {
       });
       // A segment with gaps needs parities, also if it was copied from a leader or compacted by an earlier version.
       const hasGaps = source.baseOffset + offsetCount < (segments.next(source)?.baseOffset ?? this.#plan.end);
-      isChanged ||= hasParities && hasGaps && !isChecked;
+      isChanged ||= hasGaps && !isChecked;
     }
     return { compacted, isChanged };
   }

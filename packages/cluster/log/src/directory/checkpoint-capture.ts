@@ -1,5 +1,4 @@
 import type { LogNumber } from '../journal/partition-frames.ts';
-import { NO_LINEAGE } from '../lineage.ts';
 import type { HostedLog } from '../partition/hosted-log.ts';
 import type { LogCapture } from '../partition/log-types.ts';
 import type { CheckpointedLog } from './checkpoint-file.ts';
@@ -104,8 +103,7 @@ export class CheckpointCapture {
       highWatermark: log.highWatermark,
       damagedAt: log.damagedAt,
       compactedEnd: log.compactedEnd,
-      // Without frames in the journal, the other values could be out of date after a crash.
-      lineage: this.#core.storesLineage ? log.lineage : { ...NO_LINEAGE, purgeOffset: log.lineage.purgeOffset },
+      lineage: log.lineage,
       hasTransactions: log.hasTransactions,
       epochs: log.epochs.entries,
     });

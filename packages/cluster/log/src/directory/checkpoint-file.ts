@@ -10,13 +10,13 @@ import {
   writeReplicaName,
 } from '../journal/partition-frames.ts';
 import { hasLineage, type Lineage, NO_LINEAGE, readLineage, writeLineage } from '../lineage.ts';
+import { lineageOfNegativeEnd, timeOfUndatedCheckpoint } from '../old-formats/index.ts';
 import type { SharedPart } from '../partition/sharing.ts';
 import type { SegmentFacts } from '../segment/segment.ts';
 
 /**
  * The state of all segments of a data directory. The journal before `sequence` is no longer needed. Stored as a checked
  * file with this payload:
- *
  *
  *     i64  sequence of the first journal frame that is not in the segments
  *     u32  number that the next created log gets
@@ -28,31 +28,18 @@ import type { SegmentFacts } from '../segment/segment.ts';
  *          of its first write, i64 time of its newest record, i64 highest timestamp
  *     i64  time of the checkpoint by the age clock
  *     i64  the same by the wall clock
- *     from version 4 on:
  *     u32  count of compacted logs; each:
  *          u32 number, i64 end of the compacted part, for each segment i64 generation
- *     from version 5 on:
  *     u32  count of logs with transactions; each:
  *          u32 number, for each segment u32 count of aborted transactions
- *     from version 6 on:
  *     i64  generation of the shared file, u32 its size
  *     u32  count of logs in it; each:
  *          u32 number, i64 end offset, i64 time of its first write by the age clock
  *          u32 count of extents; each: u32 position, u32 bytes, u32 their CRC-32C
- *     version 7 only:
  *     u32  count of logs with a lineage; each: u32 number, its {@link Lineage}
  *     u32  count of logs with a loss offset, from level 19 and unless it is 0; each: u32 number, i64 loss offset
  *
- * Segment times are stored as wall-clock times, for older versions that do not know the age clock. Those versions do
- * not write the last two fields either. Version 4 is written as soon as a log has been compacted: an older program,
- * which would look for the replaced segments, rejects it. For the same reason, version 5 is written as long as a log
- * has transactions. Version 6 is written from the time that the shared file is allowed, so recovery knows that it may
- * use the file. Version 7 is written as long as a log has a lineage, from the time that lineages are allowed.
- *
- * Until then the list of compacted logs begins with two entries for each log with a purge offset. The first has the
- * negated purge offset as its end, and the second is a usual one. Older programs keep the last entry of a log, and leave
- * the offsets out of their next checkpoint. Their compactions take effect only with a checkpoint, so the offsets cannot
- * become stale. The end of the file is no place for them: older programs take bytes after version 5 for a shared file.
+ * The times of segments are stored as wall-clock times. `old-formats/` describes the versions before 7.
  */
 export interface Checkpoint extends CheckpointHeader {
   readonly logs: readonly CheckpointedLog[];
@@ -64,10 +51,8 @@ export interface CheckpointHeader {
   readonly nextLogNumber: LogNumber;
   /** The time of the checkpoint by the age clock (the clock of retention), which the times of the segments use too. */
   readonly writtenMs: number;
-  /** The current file for the batches of small logs; undefined until `metadata.version` allows that file. */
-  readonly sharedFile: SharedFileId | undefined;
-  /** Whether `metadata.version` allows whole lineages. Otherwise only purge offsets are stored. */
-  readonly storesLineage: boolean;
+  /** The current file for the batches of small logs. */
+  readonly sharedFile: SharedFileId;
 }
 
 export interface SharedFileId {
@@ -75,6 +60,9 @@ export interface SharedFileId {
   /** The valid size of the shared file of small logs. Later bytes are ignored. 0 means that there is no such file. */
   readonly sizeBytes: number;
 }
+
+/** The shared file of a directory that has never written one. */
+export const NO_SHARED_FILE: SharedFileId = { generation: 0, sizeBytes: 0 };
 
 /** A range of bytes in the shared file of small logs. It holds whole batches of one log. */
 export interface Extent {
@@ -112,21 +100,9 @@ export interface CheckpointedLog {
 
 export const CHECKPOINT_FILE_NAME = 'checkpoint';
 
-type CheckpointKind =
-  | 'checkpoint'
-  | 'compactedCheckpoint'
-  | 'transactionalCheckpoint'
-  | 'sharingCheckpoint'
-  | 'lineageCheckpoint';
-
-export interface EncodedCheckpoint {
-  readonly kind: CheckpointKind;
-  readonly payload: Uint8Array;
-}
-
 /** A group of logs, encoded once for each of the lists in the checkpoint file. */
 export type EncodedLogs = Readonly<
-  Record<'all' | 'compacted' | 'transactional' | 'shared' | 'lineage' | 'loss' | 'purged', EncodedList>
+  Record<'all' | 'compacted' | 'transactional' | 'shared' | 'lineage' | 'loss', EncodedList>
 >;
 
 interface EncodedList {
@@ -136,7 +112,7 @@ interface EncodedList {
 
 const EMPTY_LIST: EncodedList = { count: 0, bytes: new Uint8Array(0) };
 
-export function encodeCheckpoint(checkpoint: Checkpoint, wallMs: number): EncodedCheckpoint {
+export function encodeCheckpoint(checkpoint: Checkpoint, wallMs: number): Uint8Array {
   const lagMs = wallMs - checkpoint.writtenMs;
   return joinCheckpoint(checkpoint, [encodeLogs(checkpoint.logs, lagMs)], lagMs);
 }
@@ -162,51 +138,31 @@ export function encodeLogs(logs: readonly CheckpointedLog[], lagMs: number): Enc
       logs.filter(({ lineage }) => lineage.lossOffset > 0),
       (writer, { lineage }) => writer.int64(lineage.lossOffset),
     ),
-    purged: encodeList(
-      logs.filter(isPurged).flatMap((log) => [{ ...log, compactedEnd: -log.lineage.purgeOffset }, log]),
-      writeCompaction,
-    ),
   };
 }
 
-/**
- * Joins encoded groups of logs into a checkpoint file of the lowest version that can describe them. All groups must
- * have been encoded with this `lagMs`.
- */
-export function joinCheckpoint(
-  header: CheckpointHeader,
-  logs: readonly EncodedLogs[],
-  lagMs: number,
-): EncodedCheckpoint {
+/** Joins encoded groups of logs into the payload of a checkpoint file. All must have been encoded with this `lagMs`. */
+export function joinCheckpoint(header: CheckpointHeader, logs: readonly EncodedLogs[], lagMs: number): Uint8Array {
   const countOf = (list: keyof EncodedLogs): number => logs.reduce((sum, each) => sum + each[list].count, 0);
-  const partsOf = (...lists: (keyof EncodedLogs)[]): Uint8Array[] => [
-    new ByteWriter(4).uint32(lists.reduce((sum, list) => sum + countOf(list), 0)).finish(),
-    ...lists.flatMap((list) => logs.map((each) => each[list].bytes)),
+  const partsOf = (list: keyof EncodedLogs): Uint8Array[] => [
+    new ByteWriter(4).uint32(countOf(list)).finish(),
+    ...logs.map((each) => each[list].bytes),
   ];
-  const parts = [
-    new ByteWriter(12).int64(header.sequence).uint32(header.nextLogNumber).finish(),
+  const { sequence, nextLogNumber, writtenMs, sharedFile } = header;
+  return concatBytes([
+    new ByteWriter(12).int64(sequence).uint32(nextLogNumber).finish(),
     ...partsOf('all'),
     new ByteWriter(16)
-      .int64(header.writtenMs)
-      .int64(header.writtenMs + lagMs)
+      .int64(writtenMs)
+      .int64(writtenMs + lagMs)
       .finish(),
-  ];
-  const kind = lowestKind(header, {
-    hasTransactions: countOf('transactional') > 0,
-    hasLineage: countOf('lineage') > 0,
-    isCompacted: countOf('compacted') + countOf('purged') > 0,
-  });
-  if (kind === 'lineageCheckpoint') parts.push(...partsOf('compacted'));
-  else if (kind !== 'checkpoint') parts.push(...partsOf('purged', 'compacted'));
-  if (kind !== 'checkpoint' && kind !== 'compactedCheckpoint') parts.push(...partsOf('transactional'));
-  const { sharedFile } = header;
-  if (sharedFile !== undefined) {
-    parts.push(new ByteWriter(12).int64(sharedFile.generation).uint32(sharedFile.sizeBytes).finish());
-    parts.push(...partsOf('shared'));
-  }
-  if (kind === 'lineageCheckpoint') parts.push(...partsOf('lineage'));
-  if (kind === 'lineageCheckpoint' && countOf('loss') > 0) parts.push(...partsOf('loss'));
-  return { kind, payload: concatBytes(parts) };
+    ...partsOf('compacted'),
+    ...partsOf('transactional'),
+    new ByteWriter(12).int64(sharedFile.generation).uint32(sharedFile.sizeBytes).finish(),
+    ...partsOf('shared'),
+    ...partsOf('lineage'),
+    ...(countOf('loss') > 0 ? partsOf('loss') : []),
+  ]);
 }
 
 function encodeList<Log extends CheckpointedLog>(
@@ -255,32 +211,8 @@ function writeShared(writer: ByteWriter, { shared }: SharingLog): void {
     writer.uint32(positionBytes).uint32(sizeBytes).uint32(crc);
 }
 
-/** Returns the oldest format of the checkpoint file that can describe this checkpoint. */
-export function checkpointKind(checkpoint: Checkpoint): CheckpointKind {
-  const { logs } = checkpoint;
-  const hasTransactions = logs.some((log) => log.hasTransactions);
-  return lowestKind(checkpoint, {
-    hasTransactions,
-    isCompacted: logs.some(isCompacted) || logs.some(isPurged),
-    hasLineage: logs.some(hasLineage),
-  });
-}
-
-function lowestKind(
-  { sharedFile, storesLineage }: CheckpointHeader,
-  logs: Readonly<Record<'hasTransactions' | 'isCompacted' | 'hasLineage', boolean>>,
-): CheckpointKind {
-  if (sharedFile !== undefined) return storesLineage && logs.hasLineage ? 'lineageCheckpoint' : 'sharingCheckpoint';
-  if (logs.hasTransactions) return 'transactionalCheckpoint';
-  return logs.isCompacted ? 'compactedCheckpoint' : 'checkpoint';
-}
-
 function isCompacted({ compactedEnd, segments }: CheckpointedLog): boolean {
   return compactedEnd > 0 || segments.some(({ generation }) => generation > 0);
-}
-
-function isPurged({ lineage }: CheckpointedLog): boolean {
-  return lineage.purgeOffset > 0;
 }
 
 export function decodeCheckpoint(payload: Uint8Array): Checkpoint {
@@ -290,11 +222,11 @@ export function decodeCheckpoint(payload: Uint8Array): Checkpoint {
   const logs: CheckpointedLog[] = [];
   for (let left = reader.uint32(); left > 0; left--) logs.push(readLog(reader));
   if (reader.remaining === 0)
-    return { sequence, nextLogNumber, logs, writtenMs: newestTime(logs), sharedFile: undefined, storesLineage: false };
+    return { sequence, nextLogNumber, logs, writtenMs: timeOfUndatedCheckpoint(logs), sharedFile: NO_SHARED_FILE };
   const writtenMs = reader.int64();
   const lagMs = reader.int64() - writtenMs;
   const byNumber = new Map(logs.map((log) => [log.number, shiftTimesBack(log, lagMs)]));
-  /** Reads a list that adds fields to some logs. A checkpoint of an older version ends before the list. */
+  /** Reads a list that adds fields to some logs. The checkpoint may end before the list. */
   const readList = (read: (reader: ByteReader, log: CheckpointedLog) => Partial<CheckpointedLog>): void => {
     for (let left = reader.remaining === 0 ? 0 : reader.uint32(); left > 0; left--) {
       const number = reader.uint32();
@@ -305,21 +237,18 @@ export function decodeCheckpoint(payload: Uint8Array): Checkpoint {
   };
   readList(readCompaction);
   readList(readTransactions);
-  const sharedFile = reader.remaining === 0 ? undefined : { generation: reader.int64(), sizeBytes: reader.uint32() };
+  const sharedFile =
+    reader.remaining === 0 ? NO_SHARED_FILE : { generation: reader.int64(), sizeBytes: reader.uint32() };
   readList(readShared);
-  let storesLineage = false;
-  readList(() => {
-    storesLineage = true;
-    return { lineage: readLineage(reader) };
-  });
+  readList(() => ({ lineage: readLineage(reader) }));
   readList((_, { lineage }) => ({ lineage: { ...lineage, lossOffset: reader.int64() } }));
-  return { sequence, nextLogNumber, logs: [...byNumber.values()], writtenMs, sharedFile, storesLineage };
+  return { sequence, nextLogNumber, logs: [...byNumber.values()], writtenMs, sharedFile };
 }
 
 function readCompaction(reader: ByteReader, log: CheckpointedLog): Partial<CheckpointedLog> {
   const compactedEnd = reader.int64();
   const segments = log.segments.map((segment) => ({ ...segment, generation: reader.int64() }));
-  return compactedEnd < 0 ? { lineage: { ...NO_LINEAGE, purgeOffset: -compactedEnd } } : { compactedEnd, segments };
+  return compactedEnd < 0 ? { lineage: lineageOfNegativeEnd(compactedEnd) } : { compactedEnd, segments };
 }
 
 function readTransactions(reader: ByteReader, log: CheckpointedLog): Partial<CheckpointedLog> {
@@ -340,18 +269,6 @@ function shiftTimesBack(log: CheckpointedLog, lagMs: number): CheckpointedLog {
     return { ...segment, createdMs: segment.createdMs - lagMs, newestMs: segment.newestMs - lagMs };
   });
   return { ...log, segments };
-}
-
-/**
- * Returns the last known time for a checkpoint of an older version, which stores no time: the time of the last write.
- * Infinity when nothing was written.
- */
-function newestTime(logs: readonly CheckpointedLog[]): number {
-  let newestMs = -1;
-  for (const { segments } of logs) {
-    for (const segment of segments) newestMs = Math.max(newestMs, segment.createdMs, segment.newestMs);
-  }
-  return newestMs < 0 ? Number.POSITIVE_INFINITY : newestMs;
 }
 
 function readLog(reader: ByteReader): CheckpointedLog {

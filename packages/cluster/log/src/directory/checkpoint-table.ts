@@ -3,7 +3,6 @@ import type { LogNumber } from '../journal/partition-frames.ts';
 import {
   type CheckpointedLog,
   type CheckpointHeader,
-  type EncodedCheckpoint,
   type EncodedLogs,
   encodeLogs,
   joinCheckpoint,
@@ -62,7 +61,7 @@ export class CheckpointTable {
    * Encodes the checkpoint file, and returns to the event loop after each page of logs that it encodes. The table must
    * not change until this resolves.
    */
-  async encode(header: CheckpointHeader, wallMs: number): Promise<EncodedCheckpoint> {
+  async encode(header: CheckpointHeader, wallMs: number): Promise<Uint8Array> {
     const hasDrifted = Math.abs(wallMs - header.writtenMs - this.#lagMs) > LAG_DRIFT_MS_MAX;
     if (hasDrifted) this.#lagMs = wallMs - header.writtenMs;
     const encoded: EncodedLogs[] = [];

@@ -121,7 +121,7 @@ export class Checkpointer {
     const isEarly = nowMs < this.#earlyUntilMs;
     if (!isEarly) this.#earlyUntilMs = nowMs + this.#core.config.checkpointMs / 2;
     // Do not keep trimmed journal files for reuse on a full disk, which needs their space.
-    const reuse = this.#core.isPoolingAllowed && !this.#core.isFull && !renewsJournal;
+    const reuse = !this.#core.isFull && !renewsJournal;
     await this.#core.frames.trim(sequence, { reuse, isEarly });
     // Measure the free space again, because other programs write to the disk too.
     await this.#core.space.measure();
@@ -193,18 +193,16 @@ export class Checkpointer {
       moved.delete(captured.log.number);
     });
     await inSlices(this.#core, moved, (number) => this.#table.setShared(number, this.#sharedFile.recordsOf(number)));
-    const { ageClock, ports, storesLineage } = this.#core;
-    const sharedFile = this.#core.isPoolingAllowed ? this.#sharedFile.id : undefined;
+    const { ageClock, ports } = this.#core;
     const header = {
       sequence,
       nextLogNumber: this.#nextLogNumber(),
       writtenMs: ageClock.nowMs(),
-      sharedFile,
-      storesLineage,
+      sharedFile: this.#sharedFile.id,
     };
-    const { kind, payload } = await this.#table.encode(header, ports.clock.wallMs());
+    const payload = await this.#table.encode(header, ports.clock.wallMs());
     const target = { directory: this.#core.path, name: CHECKPOINT_FILE_NAME };
-    await replaceRedundantFile(ports, target, kind, payload);
+    await replaceRedundantFile(ports, target, 'checkpoint', payload);
     await this.#sharedFile.removeReplaced();
     this.#count++;
     this.#core.tails.setSharedBytes(this.#budget.bytes);

@@ -110,7 +110,6 @@ export class DirectoryCore implements LogHost {
   readonly reads: Set<Promise<unknown>> = new Set();
   /** Size of all appends so far. */
   appendedBytes = 0;
-  storesLineage = false;
   storesLossOffset = false;
   readonly #events: LogDirectoryEvents;
   readonly #segmentWrites: SegmentWrites;
@@ -137,9 +136,6 @@ export class DirectoryCore implements LogHost {
    */
   #memorySinceCheckpoint = 0;
   #checkpointingMemory = 0;
-  /** Whether `metadata.version` allows large appends to be written directly to segments. */
-  #isDirectAllowed = false;
-  #isPoolingAllowed = false;
   /** Whether a checkpoint is running. Nothing else may write to the segments meanwhile. */
   #isCheckpointing = false;
   #failure: { readonly reason: unknown } | undefined;
@@ -177,7 +173,7 @@ export class DirectoryCore implements LogHost {
     this.#segmentWrites = new SegmentWrites({
       config: options.config,
       clock: ports.clock,
-      mayWrite: () => this.#isDirectAllowed && !this.#isCheckpointing && !this.#isClosed && !this.isOffline,
+      mayWrite: () => !this.#isCheckpointing && !this.#isClosed && !this.isOffline,
       askForCheckpoint: () => this.#onCheckpointDue(),
       report: (error) => this.report(error),
     });
@@ -222,7 +218,7 @@ export class DirectoryCore implements LogHost {
   start(journal: FrameLog, onCheckpointDue: () => void): void {
     this.#journal = journal;
     this.#onCheckpointDue = onCheckpointDue;
-    this.#offerDirectIo();
+    if (this.directIo !== undefined) journal.useDirectIo(this.directIo.blockBytes);
   }
 
   /** Cancels the timers and prevents new flushes. */
@@ -247,7 +243,7 @@ export class DirectoryCore implements LogHost {
 
   get mayRecycle(): boolean {
     const { measured, leftBytes } = this.space;
-    return this.storesLineage && measured !== undefined && leftBytes >= measured.totalBytes * RECYCLING_FREE_SHARE_MIN;
+    return measured !== undefined && leftBytes >= measured.totalBytes * RECYCLING_FREE_SHARE_MIN;
   }
 
   ended(): Rejection | undefined {
@@ -275,30 +271,8 @@ export class DirectoryCore implements LogHost {
     return undefined;
   }
 
-  /** Allows large appends to be written directly to segments. */
-  allowDirectWrites(): void {
-    this.#isDirectAllowed = true;
-  }
-
-  /**
-   * Whether `metadata.version` allows the reuse of journal files, and the shared file for small logs. After a restart,
-   * recovery learns this from the checkpoint file.
-   */
-  get isPoolingAllowed(): boolean {
-    return this.#isPoolingAllowed;
-  }
-
-  allowPooledFiles(): void {
-    this.#isPoolingAllowed = true;
-    this.#offerDirectIo();
-  }
-
-  #offerDirectIo(): void {
-    if (this.#isPoolingAllowed && this.directIo !== undefined) this.#journal?.useDirectIo(this.directIo.blockBytes);
-  }
-
   get sharedLogBytesMax(): number {
-    return this.#isPoolingAllowed ? this.config.sharedLogBytesMax : 0;
+    return this.config.sharedLogBytesMax;
   }
 
   sharedTooLong(log: HostedLog): void {

@@ -7,7 +7,7 @@ import { decodeJournalFrame } from '../journal/partition-frames.ts';
 import { MOVING_NAME } from '../move/file-copy.ts';
 import type { HostedLog } from '../partition/hosted-log.ts';
 import { type RedundantFile, readRedundantFile, replaceRedundantFile } from '../redundant-file.ts';
-import { CHECKPOINT_FILE_NAME, type Checkpoint, checkpointKind, decodeCheckpoint } from './checkpoint-file.ts';
+import { CHECKPOINT_FILE_NAME, type Checkpoint, decodeCheckpoint } from './checkpoint-file.ts';
 import { confirmWritten } from './confirm-written.ts';
 import { type RecoveryPorts, recoverLog } from './log-recovery.ts';
 import { DirectoryRejectedError, JOURNAL_NAME } from './meta.ts';
@@ -36,10 +36,6 @@ export interface RecoveredDirectory {
   readonly nextLogNumber: number;
   readonly logs: readonly HostedLog[];
   readonly sharedFile: SharedFile;
-  /** Whether `metadata.version` allowed the shared file for small logs in an earlier run. */
-  readonly isPoolingAllowed: boolean;
-  /** Whether an earlier run has stored a whole lineage, which needs level 18. */
-  readonly storesLineage: boolean;
   /** Whether a log is damaged that was not damaged at the last checkpoint. */
   readonly damagedNow: boolean;
 }
@@ -113,12 +109,7 @@ export async function recoverDirectory(
   };
   await Promise.all(Array.from({ length: CONCURRENCY }, recoverNext));
   const isCheckpointDamaged = damaged === 'file';
-  const formats = {
-    sharedFile,
-    isPoolingAllowed: checkpoint.sharedFile !== undefined,
-    storesLineage: redo.storesLineage,
-  };
-  const found = { isJournalLost, isCheckpointDamaged, nextLogNumber: redo.nextLogNumber, logs, damagedNow, ...formats };
+  const found = { isJournalLost, isCheckpointDamaged, nextLogNumber: redo.nextLogNumber, logs, damagedNow, sharedFile };
   if (opening.kind === 'open') {
     return { ...found, journal: opening.log, corruption: undefined, nextSequence: opening.log.nextSequence };
   }
@@ -136,8 +127,7 @@ async function readCheckpoint(
     const checkpoint = decodeCheckpoint(file.payload);
     // Update the copy of the checkpoint now. An outdated copy may list segments or a shared file that have been
     // replaced, and recovery is about to remove those files.
-    const kind = checkpointKind(checkpoint);
-    if (damaged === 'copy' && kind !== 'checkpoint') await replaceRedundantFile(ports, target, kind, file.payload);
+    if (damaged === 'copy') await replaceRedundantFile(ports, target, 'checkpoint', file.payload);
     return { checkpoint, damaged };
   }
   throw checkpointRejected(directory, file.kind === 'missing' ? 'it is missing' : file.fault);
@@ -151,8 +141,7 @@ async function removeUnlistedSharedFiles(
   { disk, directory }: RecoveryPorts,
   { sharedFile }: Checkpoint,
 ): Promise<void> {
-  const named =
-    sharedFile !== undefined && sharedFile.sizeBytes > 0 ? sharedFilePath(directory, sharedFile) : undefined;
+  const named = sharedFile.sizeBytes > 0 ? sharedFilePath(directory, sharedFile) : undefined;
   for (const { name } of await disk.list(directory))
     if (isSharedFileName(name) && `${directory}/${name}` !== named) await disk.removeFile(`${directory}/${name}`);
 }

@@ -14,7 +14,7 @@ import {
 import { readCheckedFile, replaceCheckedFile } from '../checked-file.ts';
 import { FrameLog } from '../journal/frame-log.ts';
 import type { ReplicaName } from '../journal/partition-frames.ts';
-import { hasLineage, NO_LINEAGE } from '../lineage.ts';
+import { NO_LINEAGE } from '../lineage.ts';
 import type { LogConfig, LogDirectoryConfig } from '../log-config.ts';
 import type { HostedLog } from '../partition/hosted-log.ts';
 import type { PartitionLog } from '../partition/partition-log.ts';
@@ -23,7 +23,7 @@ import { StateFiles } from '../partition/state-files.ts';
 import { replaceRedundantFile } from '../redundant-file.ts';
 import type { RefillOutcome, RefillSource } from '../refill/refill-types.ts';
 import { SegmentStore } from '../segment/segment-store.ts';
-import { CHECKPOINT_FILE_NAME, encodeCheckpoint } from './checkpoint-file.ts';
+import { CHECKPOINT_FILE_NAME, encodeCheckpoint, NO_SHARED_FILE } from './checkpoint-file.ts';
 import { Checkpointer } from './checkpointer.ts';
 import { Cleaner, type CleanerLimits } from './cleaner.ts';
 import { DirectoryCore, type LogDirectoryEvents, type LogDirectoryPorts, type LogObserver } from './directory-core.ts';
@@ -444,47 +444,17 @@ export class LogDirectory {
     this.#isReported = true;
   }
 
-  /**
-   * Allows large appends to bypass the journal and go directly to their segments. Call this only when
-   * `metadata.version` allows the journal frames that record such writes.
-   */
-  allowDirectWrites(): void {
-    this.#core.allowDirectWrites();
-  }
-
-  /**
-   * Allows the reuse of journal files, and the shared file for small logs. Both need level 11 of `metadata.version`.
-   */
-  allowPooledFiles(): void {
-    if (this.#core.isPoolingAllowed || this.#isClosed) return;
-    this.#core.allowPooledFiles();
-    // Record the permission in a checkpoint. Otherwise recovery would write a segment for each log in the journal.
-    this.#checkpoints.ask();
-  }
-
-  /** Allows the lineage of logs in the journal and the checkpoint, and `.parity` files. Both need level 18 of `metadata.version`. */
-  allowLineage(): void {
-    if (this.#core.storesLineage || this.#isClosed) return;
-    this.allowPooledFiles();
-    this.#core.storesLineage = true;
-    const unsaved = [...this.#logs.values(), ...this.#copies.logs].filter(hasLineage);
-    for (const log of unsaved) this.#core.changed(log);
-    if (unsaved.length > 0) this.#checkpoints.ask();
-  }
-
   /** Lets logs raise their loss offsets, which needs level 19 of `metadata.version`. */
   allowLossOffset(): void {
-    this.allowLineage();
     this.#core.storesLossOffset = true;
   }
 
   /**
-   * Starts to compact logs whose config asks for it. `metadata.version` must allow the checkpoints that list compacted
-   * segments. Later calls have no effect.
+   * Starts to compact logs whose config asks for it.  Later calls have no effect.
    *
    * @param limits returns the current limits for compaction
    */
-  allowCompaction(limits: () => CleanerLimits): void {
+  startCompaction(limits: () => CleanerLimits): void {
     if (!this.#isClosed) this.#cleaner.start(limits);
   }
 
@@ -560,8 +530,6 @@ export class LogDirectory {
   }
 
   async #start(opened: RecoveredDirectory): Promise<void> {
-    this.#core.storesLineage = opened.storesLineage;
-    if (opened.isPoolingAllowed || this.#core.storesLineage) this.#core.allowPooledFiles();
     let journal = opened.journal;
     if (journal === undefined) {
       // Write the checkpoint before the corrupt journal is replaced, because the checkpoint marks the logs as damaged.
@@ -659,11 +627,10 @@ async function openLocked(core: DirectoryCore, options: LogDirectoryOptions): Pr
       nextLogNumber: 0,
       logs: [],
       writtenMs: core.ageClock.nowMs(),
-      sharedFile: undefined,
-      storesLineage: false,
+      sharedFile: NO_SHARED_FILE,
     };
-    const { kind, payload } = encodeCheckpoint(checkpoint, ports.clock.wallMs());
-    await replaceRedundantFile(ports, { directory: path, name: CHECKPOINT_FILE_NAME }, kind, payload);
+    const payload = encodeCheckpoint(checkpoint, ports.clock.wallMs());
+    await replaceRedundantFile(ports, { directory: path, name: CHECKPOINT_FILE_NAME }, 'checkpoint', payload);
   }
   const marker = await readCheckedFile(ports, `${path}/${CLEAN_FILE_NAME}`, 'clean');
   const isClean = marker.kind === 'valid';

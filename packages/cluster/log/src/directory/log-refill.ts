@@ -165,10 +165,7 @@ export class LogRefill {
         let segment = this.#written.at(-1);
         if (segment === undefined || segment.sizeBytes + header.sizeBytes > this.log.config.segmentBytesMax) {
           finished.push(await segment?.finish());
-          segment = new CompactedSegment(this.#core.ports, this.log.directory, {
-            generation,
-            hasParities: this.#core.storesLineage,
-          });
+          segment = new CompactedSegment(this.#core.ports, this.log.directory, generation);
           this.#written.push(segment);
         }
         this.#epochs.observe(header);

@@ -66,15 +66,12 @@ export class Redo {
   readonly logs: Map<LogNumber, LogRedo> = new Map();
   readonly deleted: ReplicaName[] = [];
   nextLogNumber: LogNumber;
-  /** Whether the checkpoint or a frame shows that `metadata.version` allows whole lineages. */
-  storesLineage: boolean;
   readonly #nowMs: number;
 
   /** @param nowMs the current time of the age clock, which retention uses */
   constructor(checkpoint: Checkpoint, extents: ReadonlyMap<LogNumber, FoundExtents>, nowMs: number) {
     this.#nowMs = nowMs;
     this.nextLogNumber = checkpoint.nextLogNumber;
-    this.storesLineage = checkpoint.storesLineage;
     for (const log of checkpoint.logs) {
       this.logs.set(log.number, {
         ...log,
@@ -137,10 +134,6 @@ export class Redo {
         return;
       case 'lineage':
         log.lineage = frame.lineage;
-        this.storesLineage = true;
-        return;
-      case 'purge':
-        log.lineage = { ...log.lineage, purgeOffset: frame.purgeOffset };
         return;
       case 'start':
         log.startOffset = Math.max(log.startOffset, frame.startOffset);

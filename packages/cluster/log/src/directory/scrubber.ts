@@ -96,7 +96,7 @@ export class Scrubber {
         this.#withoutCheckpoint(() => (isHere() ? work() : Promise.resolve()));
       try {
         if (isHere()) await check.verify(shouldContinue);
-        if (this.#core.storesLineage && !this.#core.isFull) await check.addParities(shouldContinue, withoutCheckpoint);
+        if (!this.#core.isFull) await check.addParities(shouldContinue, withoutCheckpoint);
       } catch (error) {
         if (isHere() || !(error instanceof DiskError)) throw error;
       }

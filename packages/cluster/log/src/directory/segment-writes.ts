@@ -34,7 +34,7 @@ export interface SegmentWritesHost {
   readonly config: LogDirectoryConfig;
   readonly clock: Clock;
   /**
-   * Whether segments may be extended now: `metadata.version` allows it, no checkpoint runs, and the directory serves.
+   * Whether segments may be extended now: no checkpoint runs, and the directory serves.
    */
   mayWrite(): boolean;
   askForCheckpoint(): void;

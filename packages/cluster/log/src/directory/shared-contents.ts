@@ -25,7 +25,7 @@ export function sharedBatchesOf(
   if (file === undefined) return undefined;
   const { logs, sharedFile } = decodeCheckpoint(file.payload);
   const shared = logs.find(({ name }) => `${directory}/${replicaDirectoryName(name)}` === replicaPath)?.shared;
-  if (shared === undefined || sharedFile === undefined) return [];
+  if (shared === undefined) return [];
   const { intact, rest } = findExtents(bytesOf(sharedFilePath(directory, sharedFile)), shared.extents, checksum);
   return rest.length === 0 ? intact : undefined;
 }

@@ -50,10 +50,10 @@ export class SharedFile {
   #isRenewalAsked = false;
   #replacedPath: string | undefined;
 
-  constructor(ports: FilePorts, directory: string, id: SharedFileId | undefined) {
+  constructor(ports: FilePorts, directory: string, id: SharedFileId) {
     this.#ports = ports;
     this.#directory = directory;
-    this.#id = id ?? { generation: 0, sizeBytes: 0 };
+    this.#id = id;
   }
 
   get id(): SharedFileId {
@@ -178,7 +178,7 @@ export async function readSharedFile(
   { sharedFile, logs }: Checkpoint,
 ): Promise<Map<LogNumber, FoundExtents>> {
   const found = new Map<LogNumber, FoundExtents>();
-  if (sharedFile === undefined || sharedFile.sizeBytes === 0) return found;
+  if (sharedFile.sizeBytes === 0) return found;
   const bytes = await readIfThere(ports.disk, sharedFilePath(directory, sharedFile), 'bulk');
   for (const { number, shared } of logs)
     if (shared !== undefined) found.set(number, findExtents(bytes, shared.extents, ports.checksum));

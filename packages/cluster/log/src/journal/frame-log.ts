@@ -182,7 +182,7 @@ export class FrameLog {
     return this.#files.reduce((sum, file) => sum + file.sizeBytes, 0) + this.#endBytes;
   }
 
-  /** Lets the log go on in files that bypass the page cache. Their format needs level 11 of `metadata.version`. */
+  /** Lets the log go on in files that bypass the page cache.  */
   useDirectIo(blockBytes: number): void {
     this.#blockBytes = blockBytes;
   }

@@ -12,6 +12,7 @@ import {
 } from '@moldau/base';
 import type { EpochEntry } from '../epoch-history.ts';
 import { type Lineage, readLineage, writeLineage } from '../lineage.ts';
+import { lineageOfPurgeFrame } from '../old-formats/index.ts';
 import type { Frame } from './frame.ts';
 
 /**
@@ -25,11 +26,10 @@ import type { Frame } from './frame.ts';
  *     5 stray     u32 log: its directory moves to stray/
  *     6 reset     u32 log, i64 offset of the empty log, u32 count of epochs (i32 epoch, i64 start offset), producers
  *     7 start     u32 log, i64 new start offset
- *       purge     u32 log, i64 0, i64 new purge offset; below level 18. Older versions read a `start` without effect
  *     8 epoch     u32 log, i32 epoch, i64 start offset
  *     9 written   u32 log, i64 durable end, i64 end offset, i64 base offset of the segment, u32 position, u32 count of bytes,
  *                 u32 their CRC-32C, i64 highest timestamp, u32 count of epochs (i32 epoch, i64 start offset)
- *    10 lineage   u32 log, its new {@link Lineage}; from level 18 of `metadata.version`
+ *    10 lineage   u32 log, its new {@link Lineage}
  *                 From level 19 an i64 loss offset follows, unless it is 0
  */
 export type LogNumber = number;
@@ -64,14 +64,12 @@ export type PartitionFrame =
       readonly producers: Uint8Array;
     }
   | { readonly kind: 'lineage'; readonly log: LogNumber; readonly lineage: Lineage }
-  | { readonly kind: 'purge'; readonly log: LogNumber; readonly purgeOffset: Offset }
   | { readonly kind: 'start'; readonly log: LogNumber; readonly startOffset: Offset }
   | { readonly kind: 'epoch'; readonly log: LogNumber; readonly epoch: LeaderEpoch; readonly startOffset: Offset };
 
 /**
  * The journal frame that records a direct write: a large append that went to the log's last segment instead of the
- * journal. The segments then hold the log up to `endOffset`, so the frame supersedes all earlier frames of the log. It
- * is written only when `metadata.version` allows it, since older versions reject it.
+ * journal. The segments then hold the log up to `endOffset`, so the frame supersedes all earlier frames of the log.
  */
 export interface WrittenFrame {
   readonly kind: 'written';
@@ -99,7 +97,6 @@ const TYPES = {
   stray: 5,
   reset: 6,
   start: 7,
-  purge: 7,
   epoch: 8,
   written: 9,
   lineage: 10,
@@ -112,7 +109,7 @@ const USUAL_PAYLOAD_BYTES = 128;
 
 /** Whether the next checkpoint must update the files of the log for this frame, even those of a small log. */
 export function changesFiles({ kind }: JournalFrame): boolean {
-  return kind !== 'append' && kind !== 'epoch' && kind !== 'lineage' && kind !== 'purge';
+  return kind !== 'append' && kind !== 'epoch' && kind !== 'lineage';
 }
 
 /** Encodes a frame. The batches are not copied. */
@@ -140,9 +137,6 @@ export function encodeJournalFrame(frame: JournalFrame): { type: number; parts: 
     case 'lineage':
       writeLineage(writer, frame.lineage);
       if (frame.lineage.lossOffset > 0) writer.int64(frame.lineage.lossOffset);
-      break;
-    case 'purge':
-      writer.int64(0).int64(frame.purgeOffset);
       break;
     case 'start':
       writer.int64(frame.startOffset);
@@ -194,7 +188,7 @@ export function decodeJournalFrame(frame: Pick<Frame, 'type' | 'payload'>): Jour
     case TYPES.start: {
       const startOffset = reader.int64();
       if (reader.remaining === 0) return { kind: 'start', log, startOffset };
-      return { kind: 'purge', log, purgeOffset: reader.int64() };
+      return { kind: 'lineage', log, lineage: lineageOfPurgeFrame(reader) };
     }
     case TYPES.epoch:
       return { kind: 'epoch', log, epoch: reader.int32(), startOffset: reader.int64() };

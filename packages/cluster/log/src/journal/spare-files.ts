@@ -18,7 +18,7 @@ const QUIET_TRIMS_MAX = 3;
 
 export interface TrimOptions {
   /**
-   * A busy log keeps some of the files to overwrite them later, which needs level 11 of `metadata.version`. Default
+   * A busy log keeps some of the files to overwrite them later. Default
    * false: the files are deleted, together with those that earlier trims have kept.
    */
   readonly reuse?: boolean;

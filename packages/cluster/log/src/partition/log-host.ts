@@ -34,16 +34,14 @@ export interface LogHost {
   readonly producerExpiryMs: number;
   /**
    * The most memory that a small log may use for batches that it keeps in the directory's shared file instead of
-   * segments. 0 while `metadata.version` does not allow that file.
+   * segments.
    */
   readonly sharedLogBytesMax: number;
-  /** Whether `metadata.version` allows lineages in files, and `.parity` files. Until then only the purge offset is stored. */
-  readonly storesLineage: boolean;
   /** Whether `metadata.version` allows a loss offset in a lineage. */
   readonly storesLossOffset: boolean;
   /** Undefined if the directory does not use direct I/O. */
   readonly directIo: DirectIoRules | undefined;
-  /** Whether `metadata.version` allows recycled segments, and the disk has room for them. */
+  /** Whether the disk has room for recycled segments. */
   readonly mayRecycle: boolean;
   /** Whether the disk has too little free space. Appends are rejected until it has more. */
   readonly isFull: boolean;

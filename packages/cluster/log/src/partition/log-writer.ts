@@ -157,8 +157,8 @@ export class LogWriter {
       states.push({ offset: this.#at.end, producers: this.#producers.encode() });
       this.#takenAtState = log.takenBytes;
     }
-    // Until this checkpoint ends, recovery reads a truncated segment up to its old size. Older versions would take zeros
-    // there for damage.
+    // Until this checkpoint ends, recovery reads a truncated segment up to its old size. So it writes
+    // only batches there, and no zeros after them.
     if (this.#truncationPoint !== undefined) this.policy.settle(log);
     const task = {
       startOffset: this.#at.start,
@@ -537,10 +537,10 @@ export class LogWriter {
   }
 
   #writeTask(): WriteTask {
-    const { config: limits, ageNowMs: nowMs, host, departure } = this.#log;
+    const { config: limits, ageNowMs: nowMs, departure } = this.#log;
     // A move copies the files, and needs them to stay as they are.
     const blocks = departure === undefined ? this.policy.decide(this.#log, nowMs) : undefined;
-    return { limits, nowMs, hasParities: host.storesLineage, blocks };
+    return { limits, nowMs, hasParities: true, blocks };
   }
 
   #extended(chunks: readonly Chunk[], savedBytes: number): void {

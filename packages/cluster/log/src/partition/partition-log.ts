@@ -95,7 +95,7 @@ export interface PartitionLog extends LogStatus {
   /** Makes each compaction ask, when it begins, from which offset on it must keep tombstones and markers. */
   limitPurges(neededFrom: () => Offset): void;
 
-  /** Changes the lineage, before records of another log are added. It is durable no later than they are; below level 18, only its purge offset. */
+  /** Changes the lineage, before records of another log are added. It is durable no later than they are. */
   updateLineage(change: Partial<Lineage>): void;
 
   /**

@@ -315,13 +315,10 @@ export class ReplicaLog implements PartitionLog, HostedLog, WrittenLog, CheckedL
   updateLineage(change: Partial<Lineage>): void {
     const lineage = { ...this.#lineage, ...change };
     if (isSameLineage(lineage, this.#lineage)) return;
-    const { purgeOffset } = lineage;
-    const isPurgeChanged = purgeOffset !== this.#lineage.purgeOffset;
     this.#lineage = lineage;
     // Such a log rejects the records that the change is about.
     if (this.#isClosed || this.#host.ended() !== undefined) return;
-    if (this.#host.storesLineage) this.#journal({ kind: 'lineage', log: this.number, lineage });
-    else if (isPurgeChanged) this.#journal({ kind: 'purge', log: this.number, purgeOffset });
+    this.#journal({ kind: 'lineage', log: this.number, lineage });
   }
 
   raisePurgeOffset(offset: Offset): void {
@@ -757,7 +754,6 @@ export class ReplicaLog implements PartitionLog, HostedLog, WrittenLog, CheckedL
       directory: this.directory,
       segments: this.#segments,
       segmentBytesMax: this.#config.segmentBytesMax,
-      hasParities: this.#host.storesLineage,
       producerEnds: this.#producers.lastEnds(this.#stableEnd),
       isCurrent: () =>
         generation === this.#generation &&

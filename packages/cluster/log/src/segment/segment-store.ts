@@ -50,7 +50,7 @@ export interface BlockWrites {
 /** The limits of size and age that decide whether a segment takes more appends. */
 export interface WriteTask extends PeriodTask {
   readonly limits: PeriodTask['limits'] & { readonly segmentBytesMax: number };
-  /** Whether `metadata.version` allows `.parity` files. */
+  /** Whether gaps need a `.parity` file. False for batches that go to the shared file, whose checksums cover offsets. */
   readonly hasParities: boolean;
   /** Set for a busy log on a disk with direct I/O. */
   readonly blocks?: BlockWrites | undefined;

@@ -34,7 +34,7 @@ async function filled(
 
 async function compacted(world: LogWorld, directory: LogDirectory): Promise<void> {
   const before = metric(directory, RUNS);
-  directory.allowCompaction(() => LIMITS);
+  directory.startCompaction(() => LIMITS);
   for (let waits = 0; metric(directory, RUNS) === before; waits++) {
     if (waits === 1_000) throw new Error('no log is compacted');
     await world.pass(10);
@@ -51,11 +51,7 @@ describe('compaction', () => {
     const [directory, log] = await filled(world, { rounds: 40 });
     expect(await pairsOf(world, log)).toHaveLength(80);
     expect(metric(directory, 'kafka_log_logcleanermanager_max_dirty_percent')).toBe(100);
-    const version = (): number | undefined => world.disk.contents(`${PATH}/checkpoint`)?.[5];
-    // Versions without compaction read this checkpoint.
-    expect(version()).toBe(3);
     await compacted(world, directory);
-    expect(version()).toBe(4);
     expect(metric(directory, 'kafka_log_logcleanermanager_max_dirty_percent')).toBe(0);
     const found = await pairsOf(world, log);
     const openStart = hosted(log).segmentFacts().at(-1)?.baseOffset ?? 0;
@@ -79,7 +75,7 @@ describe('compaction', () => {
     const world = new LogWorld('tombstones');
     const directory = await world.open();
     const log = await createLog(world, directory);
-    directory.allowCompaction(() => ({ ...LIMITS, backoffMs: 60_000 }));
+    directory.startCompaction(() => ({ ...LIMITS, backoffMs: 60_000 }));
     const more = async (round: number): Promise<string[]> => {
       for (let count = 0; count < 20; count++) put(log, [['other', `${round} ${'x'.repeat(60)}`]]);
       await world.pass(200_000);
@@ -116,7 +112,7 @@ describe('compaction', () => {
       await more();
       // That version has counted the tombstones as compacted.
       hosted(log).openForCompaction(0).compactedTo(end);
-      directory.allowCompaction(() => ({ ...LIMITS, mapBytesMax, backoffMs: 3_600_000 }));
+      directory.startCompaction(() => ({ ...LIMITS, mapBytesMax, backoffMs: 3_600_000 }));
       let pairs: string[] = [];
       for (let day = 0; day < 5; day++) {
         pairs = await more();
@@ -150,7 +146,7 @@ describe('compaction', () => {
       for (let round = 0; round < 60; round++) put(log, [[`key-${round}`, 'x'.repeat(10_000)]]);
       await world.pass(40_000);
       const startedMs = world.scheduler.nowMs;
-      directory.allowCompaction(() => ({ ...LIMITS, bytesPerSecondMax }));
+      directory.startCompaction(() => ({ ...LIMITS, bytesPerSecondMax }));
       while (metric(directory, RUNS) === 0) await world.pass(100);
       // Each byte is read twice and written once. The last 64 KiB are not counted.
       const bytes = log.compactedEnd * 10_000 * 3;
@@ -176,7 +172,7 @@ describe('compaction', () => {
       }
       await world.pass(40_000);
       const [bytesBefore, eventsBefore] = [bytes, world.scheduler.eventCount];
-      directory.allowCompaction(() => ({ ...LIMITS, mapBytesMax: 1e7, backoffMs: 1e6 }));
+      directory.startCompaction(() => ({ ...LIMITS, mapBytesMax: 1e7, backoffMs: 1e6 }));
       while (metric(directory, RUNS) === 0) await world.pass(10);
       return { bytes: bytes - bytesBefore, events: world.scheduler.eventCount - eventsBefore };
     };
@@ -188,7 +184,7 @@ describe('compaction', () => {
   test('leaves a log alone that is not compacted, and waits for free space', async () => {
     const world = new LogWorld('space');
     const [directory, log] = await filled(world, { config: { ...COMPACTED, compaction: undefined } });
-    directory.allowCompaction(() => LIMITS);
+    directory.startCompaction(() => LIMITS);
     await world.pass(1_000);
     expect([metric(directory, RUNS), await pairsOf(world, log)]).toEqual([0, expect.objectContaining({ length: 60 })]);
     const { capacityBytes } = world.disk;
@@ -343,7 +339,7 @@ describe('cancelled compaction', () => {
       const world = new LogWorld(`cancelled ${events}`);
       const [directory, log] = await filled(world, { rounds: 20 });
       const before = await pairsOf(world, log);
-      directory.allowCompaction(() => ({ ...LIMITS, backoffMs: 1e6 }));
+      directory.startCompaction(() => ({ ...LIMITS, backoffMs: 1e6 }));
       await world.scheduler.run({ eventsMax: events });
       await world.settle(change(directory, log, world));
       await world.pass(100_000);
@@ -371,7 +367,7 @@ describe('cancelled compaction', () => {
     for (let round = 0; round < 400; round++) put(log, [[`key-${round % 200}`, 'x'.repeat(10_000)]]);
     await world.pass(40_000);
     const files = logFiles(world);
-    directory.allowCompaction(() => ({ ...LIMITS, bytesPerSecondMax: 1_000_000 }));
+    directory.startCompaction(() => ({ ...LIMITS, bytesPerSecondMax: 1_000_000 }));
     await world.pass(7_000);
     expect(logFiles(world).length).toBe(files.length + 1);
     world.disk.capacityBytes = 1_000;
@@ -387,7 +383,7 @@ describe('cancelled compaction', () => {
     const world = new LogWorld('failed');
     const [directory] = await filled(world);
     world.disk.inject({ operation: 'write', pathPart: '.1.log', code: 'EIO' });
-    directory.allowCompaction(() => LIMITS);
+    directory.startCompaction(() => LIMITS);
     await world.pass(10_000);
     expect([directory.isOffline, world.offline.length]).toEqual([true, 1]);
     await world.settle(directory.close({ clean: true }));
@@ -398,7 +394,7 @@ describe('cancelled compaction', () => {
     const [directory, log] = await filled(world);
     const files = logFiles(world);
     world.disk.flipBit(`${PATH}/${TOPIC}-0-1/${files[1]?.split('/').at(-1) ?? ''}`, 100);
-    directory.allowCompaction(() => LIMITS);
+    directory.startCompaction(() => LIMITS);
     await world.pass(10_000);
     expect([world.damaged, metric(directory, RUNS), world.offline]).toEqual([[log], 0, []]);
     expect(logFiles(world)).toEqual(files);

@@ -28,7 +28,7 @@ async function start(seed: number): Promise<[LogWorld, LogDirectory, PartitionLo
   await world.pass(40_000);
   expect(hosted(log).segmentCount).toBeGreaterThan(3);
   log.setConfig(MERGED);
-  directory.allowCompaction(() => ({ ...LIMITS, backoffMs: 1e9 }));
+  directory.startCompaction(() => ({ ...LIMITS, backoffMs: 1e9 }));
   return [world, directory, log];
 }
 

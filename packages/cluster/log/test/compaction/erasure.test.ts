@@ -19,13 +19,12 @@ const WEEKLY: LogConfig = { ...LOG_CONFIG_DEFAULT, retentionMs: -1, compaction: 
 function newWorld(seed: string): LogWorld {
   const world = new LogWorld(seed);
   world.config = LOG_DIRECTORY_CONFIG_DEFAULT;
-  world.isPooling = true;
+  world.hasSharedFile = true;
   return world;
 }
 
 function startCleaner(directory: LogDirectory, backoffMs = HOUR_MS / 2): void {
-  directory.allowLineage();
-  directory.allowCompaction(() => ({ ...LIMITS, backoffMs }));
+  directory.startCompaction(() => ({ ...LIMITS, backoffMs }));
 }
 
 async function opened(seed: string, config = WEEKLY): Promise<[LogWorld, LogDirectory, PartitionLog]> {

@@ -7,7 +7,7 @@ import { decodeJournalFrame, encodeJournalFrame } from '../../src/journal/partit
 import { NO_LINEAGE } from '../../src/lineage.ts';
 import { hosted } from '../../src/partition/replica-log.ts';
 import { OffsetParities } from '../../src/segment/offset-parities.ts';
-import { LogWorld, PATH } from '../log-world.ts';
+import { LogWorld } from '../log-world.ts';
 import { endTransaction, transactionalBatch } from '../transactions/transaction-world.ts';
 import { COMPACTED, createLog, LIMITS, pairsOf, put, reopen } from './compaction-world.ts';
 
@@ -24,10 +24,8 @@ const CHECKPOINT_HEX = `${zeros(8)}0000000a00000001${EMPTY_LOG_HEX}${zeros(40)}0
 /** Returns a log whose first segment has the offsets 0, 2 and 4. The tombstone at offset 3 is dropped. */
 async function purged(world: LogWorld, level = 18): Promise<[LogDirectory, PartitionLog]> {
   const directory = await world.open();
-  if (level >= 11) directory.allowPooledFiles();
-  if (level >= 18) directory.allowLineage();
   if (level >= 19) directory.allowLossOffset();
-  directory.allowCompaction(() => LIMITS);
+  directory.startCompaction(() => LIMITS);
   const log = await createLog(world, directory, PURGING);
   for (const [offset, key] of [...'abcbd'].entries()) put(log, [[key, offset === 3 ? null : 'v']]);
   for (const key of 'xy') {
@@ -84,36 +82,9 @@ test('lineage: the loss offset stays 0 at level 18', async () => {
   expect(log.lineage).toMatchObject({ purgeOffset: 5, lossOffset: 0 });
 });
 
-test('lineage: its formats wait until their level is in force', async () => {
-  const world = new LogWorld('level');
-  const [directory, log] = await purged(world, 10);
-  const version = () => world.disk.contents(`${PATH}/checkpoint`)?.[5];
-  expect([log.purgeOffset, version(), world.disk.contents(firstSegment(log, 'parity'))]).toEqual([4, 4, undefined]);
-  directory.allowLineage();
-  await world.pass(1000);
-  world.crash();
-  expect([version(), (await reopen(world))[1].purgeOffset]).toEqual([7, 4]);
-});
-
-test.each([
-  [10, 4],
-  [17, 6],
-])('lineage: at level %i the purge offset survives crashes, in a checkpoint of version %i', async (level, version) => {
-  const world = new LogWorld('early level');
-  await purged(world, level);
-  for (let each = 0; each < 2; each++) {
-    world.crash();
-    const [directory, log] = await reopen(world);
-    expect(log.lineage).toEqual({ ...NO_LINEAGE, purgeOffset: 4 });
-    log.updateLineage({ copiedCleanOffset: 2 });
-    await world.settle(directory.checkpoint());
-    expect(world.disk.contents(`${PATH}/checkpoint`)?.[5]).toBe(version);
-  }
-});
-
-test.each([10, 17])('lineage: at level %i an inherited purge offset is durable with its records', async (level) => {
+test('lineage: an inherited purge offset is durable with its records', async () => {
   const world = new LogWorld('taken over');
-  const [, log] = await purged(world, level);
+  const [, log] = await purged(world);
   log.updateLineage({ purgeOffset: 8 });
   put(log, [['z', 'v']]);
   while (log.flushedEnd < 8) await world.pass(1);
@@ -143,10 +114,10 @@ test('samples: the bytes of a loss offset in a lineage frame and in a checkpoint
   const sample = `${CHECKPOINT_HEX}0000000100000009${zeros(7)}05`;
   const checkpoint = decodeCheckpoint(Buffer.from(sample, 'hex'));
   expect(checkpoint.logs).toMatchObject([{ number: 9, lineage }]);
-  expect(hexOf(encodeCheckpoint(checkpoint, 0).payload)).toBe(sample);
+  expect(hexOf(encodeCheckpoint(checkpoint, 0))).toBe(sample);
 });
 
-test('samples: the bytes of lineage and purge frames, checkpoints of versions 7 and 6, and parities', () => {
+test('samples: the bytes of a lineage frame, a checkpoint and parities', () => {
   const frame = { kind: 'lineage', log: 9, lineage: LINEAGE } as const;
   const payload = Buffer.from(`00000009${LINEAGE_HEX}`, 'hex');
   expect(decodeJournalFrame({ type: 10, payload })).toEqual(frame);
@@ -154,21 +125,19 @@ test('samples: the bytes of lineage and purge frames, checkpoints of versions 7 
 
   const checkpoint = decodeCheckpoint(Buffer.from(CHECKPOINT_HEX, 'hex'));
   expect(checkpoint.logs).toMatchObject([{ number: 9, lineage: LINEAGE }]);
-  expect(hexOf(encodeCheckpoint(checkpoint, 0).payload)).toBe(CHECKPOINT_HEX);
-
-  const purge = { kind: 'purge', log: 9, purgeOffset: 1 } as const;
-  const purgeHex = `00000009${zeros(15)}01`;
-  expect(decodeJournalFrame({ type: 7, payload: Buffer.from(purgeHex, 'hex') })).toEqual(purge);
-  expect(encodeJournalFrame(purge).parts.map(hexOf)).toEqual([purgeHex]);
-
-  const entries = `0000000200000009${'ff'.repeat(8)}00000009${zeros(8)}`;
-  const early = `${zeros(8)}0000000a00000001${EMPTY_LOG_HEX}${zeros(16)}${entries}${zeros(20)}`;
-  const unleveled = decodeCheckpoint(Buffer.from(early, 'hex'));
-  expect(unleveled.logs).toMatchObject([{ lineage: { ...NO_LINEAGE, purgeOffset: 1 } }]);
-  const { kind, payload: encoded } = encodeCheckpoint(unleveled, 0);
-  expect([kind, hexOf(encoded)]).toEqual(['sharingCheckpoint', early]);
+  expect(hexOf(encodeCheckpoint(checkpoint, 0))).toBe(CHECKPOINT_HEX);
 
   const parities = new OffsetParities();
   for (const [index, baseOffset] of [1, 3, 7, 2 ** 40].entries()) parities.add({ baseOffset }, index * 200);
   expect(hexOf(parities.bytes)).toBe('422008');
+});
+
+test('samples: a purge frame and a checkpoint of version 6 give the purge offset that they stored below level 18', () => {
+  const lineage = { ...NO_LINEAGE, purgeOffset: 1 };
+  const payload = Buffer.from(`00000009${zeros(15)}01`, 'hex');
+  expect(decodeJournalFrame({ type: 7, payload })).toEqual({ kind: 'lineage', log: 9, lineage });
+
+  const entries = `0000000200000009${'ff'.repeat(8)}00000009${zeros(8)}`;
+  const checkpoint = `${zeros(8)}0000000a00000001${EMPTY_LOG_HEX}${zeros(16)}${entries}${zeros(20)}`;
+  expect(decodeCheckpoint(Buffer.from(checkpoint, 'hex')).logs).toMatchObject([{ lineage, compactedEnd: 0 }]);
 });

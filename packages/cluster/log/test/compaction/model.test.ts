@@ -96,7 +96,7 @@ class Run {
       backlogBytesMin: 200,
       directBytesMin: seed % 3 === 0 ? 100 : 1e9,
     };
-    world.isPooling = seed % 2 === 0;
+    world.hasSharedFile = seed % 2 === 0;
     const directory = await world.open();
     const compaction = { dirtyRatioMin: seed % 5 === 0 ? 0.3 : 0, lagMsMin: 0, lagMsMax: 1e12, tombstoneMs: 60 };
     const config = { ...COMPACTED, segmentBytesMax: seed % 7 === 0 ? 1_000 : 300, compaction };
@@ -207,7 +207,7 @@ class Run {
   }
 
   #allow(): void {
-    this.#directory.allowCompaction(() => ({ ...LIMITS, mapBytesMax: this.#mapBytesMax, backoffMs: 20 }));
+    this.#directory.startCompaction(() => ({ ...LIMITS, mapBytesMax: this.#mapBytesMax, backoffMs: 20 }));
   }
 
   async #check(): Promise<void> {

@@ -70,7 +70,7 @@ class Run {
       backlogBytesMin: 400,
       directBytesMin: seed % 2 === 0 ? 100 : 1e9,
     };
-    world.isPooling = seed % 3 !== 0;
+    world.hasSharedFile = seed % 3 !== 0;
     const directory = await world.open();
     const replica = { topicId: TOPIC, partition: 0, incarnation: 1, config: { ...SMALL_LOG, segmentBytesMax: 700 } };
     const log = await world.settle(directory.create(replica));

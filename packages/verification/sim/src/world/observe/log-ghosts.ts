@@ -245,7 +245,6 @@ function change(world: LogContext, key: string, copies: ReplicaCopies, directory
       return;
     case 'epoch':
     case 'lineage':
-    case 'purge':
       return;
     default:
       frame satisfies never;
