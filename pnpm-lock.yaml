@@ -48,9 +48,15 @@ catalogs:
     croner:
       specifier: ^11.2.0
       version: 11.2.0
+    csv-parse:
+      specifier: ^7.0.0
+      version: 7.0.3
     diff:
       specifier: ^9.0.0
       version: 9.0.0
+    eventsource-parser:
+      specifier: ^4.1.0
+      version: 4.1.4
     fast-check:
       specifier: ^4.10.0
       version: 4.10.2
@@ -66,6 +72,9 @@ catalogs:
     level:
       specifier: ^10.0.0
       version: 10.0.0
+    lru-cache:
+      specifier: ^11.6.0
+      version: 11.6.8
     mqtt:
       specifier: ^5.16.0
       version: 5.17.0
@@ -84,9 +93,6 @@ catalogs:
     pg:
       specifier: ^8.23.0
       version: 8.23.1
-    picocolors:
-      specifier: ^1.1.0
-      version: 1.1.1
     pino:
       specifier: ^10.4.0
       version: 10.4.0
@@ -131,9 +137,6 @@ importers:
       '@aws-sdk/credential-providers':
         specifier: ^3.1180.0
         version: 3.1194.0
-      '@bufbuild/protobuf':
-        specifier: ^2.10.0
-        version: 2.17.0
       '@grpc/grpc-js':
         specifier: ^1.14.0
         version: 1.14.7
@@ -164,6 +167,9 @@ importers:
       croner:
         specifier: ^11.2.0
         version: 11.2.0
+      csv-parse:
+        specifier: ^7.0.0
+        version: 7.0.3
       diff:
         specifier: ^9.0.0
         version: 9.0.0
@@ -179,6 +185,9 @@ importers:
       level:
         specifier: ^10.0.0
         version: 10.0.0
+      lru-cache:
+        specifier: ^11.6.0
+        version: 11.6.8
       mqtt:
         specifier: ^5.16.0
         version: 5.17.0
@@ -197,9 +206,6 @@ importers:
       pg:
         specifier: ^8.23.0
         version: 8.23.1
-      picocolors:
-        specifier: ^1.1.0
-        version: 1.1.1
       pino:
         specifier: ^10.4.0
         version: 10.4.0
@@ -532,7 +538,11 @@ importers:
         specifier: workspace:*
         version: link:../../verification/sim-host
 
-  packages/foundation/base: {}
+  packages/foundation/base:
+    dependencies:
+      lru-cache:
+        specifier: 'catalog:'
+        version: 11.6.8
 
   packages/foundation/host:
     dependencies:
@@ -621,9 +631,6 @@ importers:
 
   packages/foundation/schemas:
     dependencies:
-      '@bufbuild/protobuf':
-        specifier: 'catalog:'
-        version: 2.17.0
       '@moldau/base':
         specifier: workspace:*
         version: link:../base
@@ -637,6 +644,9 @@ importers:
         specifier: 'catalog:'
         version: 2.10.0
     devDependencies:
+      '@bufbuild/protobuf':
+        specifier: 'catalog:'
+        version: 2.17.0
       ajv:
         specifier: 'catalog:'
         version: 8.20.0
@@ -938,6 +948,9 @@ importers:
       '@moldau/schemas':
         specifier: workspace:*
         version: link:../../foundation/schemas
+      eventsource-parser:
+        specifier: 'catalog:'
+        version: 4.1.4
       preact:
         specifier: 'catalog:'
         version: 10.29.8
@@ -1157,12 +1170,12 @@ importers:
       commander:
         specifier: 'catalog:'
         version: 14.0.3
+      csv-parse:
+        specifier: 'catalog:'
+        version: 7.0.3
       nanotar:
         specifier: 'catalog:'
         version: 0.3.0
-      picocolors:
-        specifier: 'catalog:'
-        version: 1.1.1
       reflect-metadata:
         specifier: 'catalog:'
         version: 0.2.2
@@ -1200,9 +1213,6 @@ importers:
       '@moldau/streams':
         specifier: workspace:*
         version: link:../../libraries/streams
-      picocolors:
-        specifier: 'catalog:'
-        version: 1.1.1
 
   packages/tools/local-cluster:
     dependencies:
@@ -1407,6 +1417,9 @@ importers:
       '@biomejs/biome':
         specifier: ^2.6.0
         version: 2.6.7
+      '@bufbuild/protobuf':
+        specifier: 'catalog:'
+        version: 2.17.0
       '@types/node':
         specifier: ^24.0.0
         version: 24.19.2
@@ -3131,6 +3144,9 @@ packages:
     resolution: {integrity: sha512-8BPK2r+sKWC8sDinRwLwrFMq2lXTBBwzYYEB9LiCznfMurOi4FOvQflq3XOLGG+HPdMSVpe+k/s96+AtDEOgPg==}
     engines: {node: '>= 8'}
 
+  csv-parse@7.0.3:
+    resolution: {integrity: sha512-YFd3QM/yo17vH91L1IOZuvl09zM0zEEtdfTcOCKWcMdM++MNaQSyp09slXyFCLaPXvHstQFx/xC8myiFHSMUvw==}
+
   debug@4.4.3:
     resolution: {integrity: sha512-RGwwWnwQvkVfavKVt22FGLw+xYSdzARwm0ru6DhTVA3umU5hZc28V3kO4stgYryrTlLpuvgI9GiijltAjNbcqA==}
     engines: {node: '>=6.0'}
@@ -3229,6 +3245,10 @@ packages:
   events@3.3.0:
     resolution: {integrity: sha512-mQw+2fkQbALzQ7V0MY0IqdnXNOeTtP4r0lN9z7AAawCXgqea7bDii20AYrIBrFd/Hx0M2Ocz6S111CaFkUcb0Q==}
     engines: {node: '>=0.8.x'}
+
+  eventsource-parser@4.1.4:
+    resolution: {integrity: sha512-oBat9MkUJyVGLgg5EKCanCi0biP4cLLVkTHJz5hkvbjNeaYsGrg7avIlq1s0HzK8CvQgmWIjUzD5rG6JvleTIQ==}
+    engines: {node: '>=22.12'}
 
   expect-type@1.4.0:
     resolution: {integrity: sha512-KfYbmpRm0VbLjEvVa9yGwCi9GI34xvi7A/HXYWQO65CSD2u3MczUJSuwXKFIxlGsgBQizV9q5J9NHj4VG0n+pA==}
@@ -3499,6 +3519,10 @@ packages:
 
   lru-cache@10.4.3:
     resolution: {integrity: sha512-JNAzZcXrCt42VGLuYz0zfAzDfAvJWW6AfYlDBQyDV5DClI2m5sAmK+OIO7s59XfsRsWHp02jAJrRadPRGTt6SQ==}
+
+  lru-cache@11.6.8:
+    resolution: {integrity: sha512-i5hM0ZXY5JtjWdztpdosleuUR+K6aeGoSVFH/Z7lDjIqUnnBtE/2HtDUvlunLvWM1o/iGRUmjzV6mN1iDgtCyA==}
+    engines: {node: 20 || >=22}
 
   lru.min@1.1.5:
     resolution: {integrity: sha512-5J9ysMYUpYIg9RF2vJpy9SinEmSviFSe0GyPpCQ4L5QSkLAgeLXlTAOu2ZwWUU5m+0SBl6gUU1R1ZQB3aKypfA==}
@@ -5674,6 +5698,8 @@ snapshots:
       shebang-command: 2.0.0
       which: 2.0.2
 
+  csv-parse@7.0.3: {}
+
   debug@4.4.3:
     dependencies:
       ms: 2.1.3
@@ -5753,6 +5779,8 @@ snapshots:
       - bare-abort-controller
 
   events@3.3.0: {}
+
+  eventsource-parser@4.1.4: {}
 
   expect-type@1.4.0: {}
 
@@ -6003,6 +6031,8 @@ snapshots:
   long@5.3.2: {}
 
   lru-cache@10.4.3: {}
+
+  lru-cache@11.6.8: {}
 
   lru.min@1.1.5: {}
 

@@ -23,19 +23,21 @@ catalog:
   avsc: ^5.7.9
   commander: ^14.0.0
   croner: ^11.2.0
+  csv-parse: ^7.0.0
   diff: ^9.0.0
+  eventsource-parser: ^4.1.0
   fast-check: ^4.10.0
   hono: ^4.12.0
   hyparquet-writer: ^0.17.0
   jose: ^6.1.0
   level: ^10.0.0
+  lru-cache: ^11.6.0
   mqtt: ^5.16.0
   mysql2: ^3.24.0
   nanotar: ^0.3.0
   node-forge: ^1.4.3
   openid-client: ^6.8.0
   pg: ^8.23.0
-  picocolors: ^1.1.0
   pino: ^10.4.0
   playwright-core: ^1.65.0
   preact: ^10.27.0

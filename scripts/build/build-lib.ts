@@ -46,7 +46,9 @@ const DATA: Readonly<Record<string, string>> = {
  * the file of the only program that uses it.
  */
 const SHARED: readonly { readonly name: string; readonly modules: RegExp }[] = [
-  { name: 'base', modules: /^(base\/|host\/src\/platform\.ts)/ },
+  { name: 'base', modules: /^(base\/(?!src\/recently-used)|host\/src\/platform\.ts)/ },
+  // It loads an npm package, which `--help` does not need.
+  { name: 'recently-used', modules: /^base\// },
   { name: 'settings', modules: /^settings\// },
   { name: 'host-http', modules: /^host\/src\/http\// },
   // The threads that check schemas and filter records need neither a client nor a node.

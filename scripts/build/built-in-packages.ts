@@ -7,7 +7,7 @@ import { isBuiltin } from 'node:module';
 import path from 'node:path';
 import type { RolldownPlugin } from 'rolldown';
 
-export const BUILT_IN_PACKAGES: readonly string[] = ['@grpc/grpc-js', 'croner', 'pino', 'protobufjs'];
+export const BUILT_IN_PACKAGES: readonly string[] = ['@grpc/grpc-js', 'croner', 'lru-cache', 'pino', 'protobufjs'];
 
 /** grpc-js loads it only for its channelz and ORCA services, which the client does not serve. */
 const UNUSED = '@grpc/proto-loader';

@@ -63,9 +63,8 @@ export const BANS: readonly Ban[] = [
   },
   {
     pattern: /^\s*(export )?declar[e] /,
-    message: 'declares a global of the platform: use a port, and the web types of base',
-    files:
-      /^packages\/[^/]+\/(?!base\/src\/bytes\/(base64|saved-text|utf8)\.ts$|host\/src\/wasm\.ts$)[^/]+\/src\/(?!gen\/).*\.ts$/,
+    message: 'declares a global of the platform: use a port, or the types of Node',
+    files: /^packages\/[^/]+\/(?!host\/src\/wasm\.ts$)[^/]+\/src\/(?!gen\/).*\.ts$/,
   },
   {
     pattern: /\.(localeCompar[e]|toLocal[e]\w*)\b/,

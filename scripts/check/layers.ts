@@ -9,10 +9,6 @@ export interface Layer {
   readonly npm: readonly string[];
   /** Packages of the workspace that only the tests may import, besides those of {@link TEST_LAYER}. */
   readonly tests?: readonly string[];
-  /**
-   * Compiled without the types of Node, so that the sources cannot use a clock, a timer or other APIs of the machine.
-   */
-  readonly pure?: true;
   /** The compiler infers the types of the exports, because they follow from data (decision 14). */
   readonly inferred?: true;
   /** Compiled with the types of a browser instead of those of Node. */
@@ -40,8 +36,9 @@ export const GROUP_EXCEPTIONS: Readonly<Record<string, Readonly<Record<string, s
 };
 
 /**
- * Packages that may use the real clock, random numbers and the modules of Node. The others must be deterministic, and
- * use the ports of `base`. biome.json exempts these packages from its rules, and tidy compares its lists with this one.
+ * Packages that may use the real clock, timers, random numbers and I/O. The others must be deterministic, and get
+ * those from the ports of `base`. biome.json exempts these packages from its rules, and tidy compares its lists with
+ * this one.
  */
 export const NON_DETERMINISTIC: readonly string[] = [
   'host',
@@ -65,18 +62,18 @@ export const NON_DETERMINISTIC: readonly string[] = [
 ];
 
 export const LAYERS: Readonly<Record<string, Layer>> = {
-  base: { workspace: [], npm: [], pure: true },
-  history: { workspace: [], npm: [], pure: true },
+  base: { workspace: [], npm: ['lru-cache'] },
+  history: { workspace: [], npm: [] },
   s3: { workspace: ['base', 'host'], npm: ['@aws-sdk/client-s3', '@aws-sdk/credential-providers'] },
   shapes: { workspace: ['base'], npm: ['zod'] },
   proto: { workspace: ['base'], npm: ['protobufjs'] },
-  records: { workspace: ['base'], npm: [], pure: true },
-  schedules: { workspace: ['base', 'records'], npm: ['croner'], pure: true },
-  'kafka-protocol': { workspace: ['base'], npm: [], pure: true, inferred: true },
-  settings: { workspace: ['base', 'proto'], npm: [], pure: true },
-  raft: { workspace: ['base'], npm: [], pure: true },
-  metadata: { workspace: ['base', 'proto', 'settings'], npm: [], pure: true },
-  log: { workspace: ['base', 'records'], npm: [], pure: true },
+  records: { workspace: ['base'], npm: [] },
+  schedules: { workspace: ['base', 'records'], npm: ['croner'] },
+  'kafka-protocol': { workspace: ['base'], npm: [], inferred: true },
+  settings: { workspace: ['base', 'proto'], npm: [] },
+  raft: { workspace: ['base'], npm: [] },
+  metadata: { workspace: ['base', 'proto', 'settings'], npm: [] },
+  log: { workspace: ['base', 'records'], npm: [] },
   controller: {
     workspace: ['base', 'log', 'metadata', 'proto', 'raft', 'settings'],
     npm: [],
@@ -90,19 +87,16 @@ export const LAYERS: Readonly<Record<string, Layer>> = {
     workspace: ['base', 'coordinators', 'log', 'metadata', 'proto', 'records', 'settings'],
     npm: [],
     tests: ['broker', 'client', 'kafka-protocol'],
-    pure: true,
   },
   monitoring: {
     workspace: ['base', 'coordinators', 'metadata', 'proto'],
     npm: [],
     tests: ['broker', 'client', 'records'],
-    pure: true,
   },
   queues: {
     workspace: ['base', 'coordinators', 'log', 'metadata', 'monitoring', 'proto', 'records', 'schedules'],
     npm: [],
     tests: ['broker', 'client', 'kafka-protocol'],
-    pure: true,
   },
   broker: {
     workspace: [
@@ -145,7 +139,7 @@ export const LAYERS: Readonly<Record<string, Layer>> = {
   },
   http: { workspace: ['base', 'client', 'host'], npm: ['hono'] },
   'registry-client': { workspace: ['base', 'host'], npm: [] },
-  schemas: { workspace: ['base', 'registry-client'], npm: ['@bufbuild/protobuf', 're2js', 'diff'] },
+  schemas: { workspace: ['base', 'registry-client'], npm: ['re2js', 'diff'] },
   registry: {
     workspace: ['base', 'client', 'host', 'http', 'registry-client', 'schemas', 'shapes'],
     npm: ['hono', 'zod'],
@@ -161,7 +155,7 @@ export const LAYERS: Readonly<Record<string, Layer>> = {
   },
   'console-ui': {
     workspace: ['console', 'gateway', 'base', 'schemas'],
-    npm: ['@dagrejs/dagre', 'preact'],
+    npm: ['@dagrejs/dagre', 'eventsource-parser', 'preact'],
     inferred: true,
     browser: true,
   },
@@ -190,7 +184,7 @@ export const LAYERS: Readonly<Record<string, Layer>> = {
   },
   example: {
     workspace: ['base', 'client', 'connect', 'connectors', 'host', 'local-cluster', 'streams'],
-    npm: ['picocolors'],
+    npm: [],
   },
   harness: { workspace: ['client', 'local-cluster'], npm: [] },
   chaos: {
@@ -243,7 +237,7 @@ export const LAYERS: Readonly<Record<string, Layer>> = {
       'settings',
       'shapes',
     ],
-    npm: ['commander', 'nanotar', 'picocolors', '@peculiar/x509', 'reflect-metadata', 'yaml', 'zod'],
+    npm: ['commander', 'csv-parse', 'nanotar', '@peculiar/x509', 'reflect-metadata', 'yaml', 'zod'],
   },
   testing: {
     workspace: [
@@ -289,7 +283,7 @@ export const LAYERS: Readonly<Record<string, Layer>> = {
 /** Additional packages that tests may import. */
 export const TEST_LAYER: Layer = {
   workspace: ['host', 'registry', 'sim', 'sim-host', 'testing'],
-  npm: ['ajv', 'avsc', 'protobufjs', 'fast-check', 'vitest'],
+  npm: ['@bufbuild/protobuf', 'ajv', 'avsc', 'protobufjs', 'fast-check', 'vitest'],
 };
 
 /** Imports that are allowed in only one file of a package: the rest of the client does not depend on Node. */

@@ -49,7 +49,7 @@ const TEXT = /\.(ts|tsx|mjs|js|json|md|ya?ml|proto|txt|grit|html|css)$|(^|\/)(ru
 const PICTURE = /\.(png|svg)$/;
 const SCOPE = '@moldau/';
 const ARCHITECTURE = 'docs/design/architecture.md';
-/** The only compiler options that a package may set: another one could add the types of Node again. */
+/** The only compiler options that a package may set: all others are the same for the whole workspace. */
 const COMPILER_OPTIONS = { rootDir: 'src', outDir: 'dist', tsBuildInfoFile: 'dist/.tsbuildinfo' };
 
 /** Returns all findings under a root, in the order of the files. */
@@ -263,13 +263,13 @@ function checkGroupOrder(
   ];
 }
 
-/** A package is pure by its compiler options, which come from the file that its tsconfig.json extends. */
+/** The compiler options of a package come from the file that its tsconfig.json extends. */
 function checkCompiler(root: string, folder: string): Finding[] {
   const file = `${folder}/tsconfig.json`;
   const { references: _, ...given } = readJson<{ references?: unknown }>(root, file);
   const layer = LAYERS[path.posix.basename(folder)];
   const wanted = {
-    extends: `../../../tsconfig.${layer?.pure ? 'pure' : layer?.browser ? 'browser' : 'node'}.json`,
+    extends: `../../../tsconfig.${layer?.browser ? 'browser' : 'node'}.json`,
     compilerOptions: { ...COMPILER_OPTIONS, ...(layer?.inferred && { isolatedDeclarations: false }) },
     include: ['src'],
   };

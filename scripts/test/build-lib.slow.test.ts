@@ -39,7 +39,7 @@ test('built package: streams has no copy of the inside of the client, which woul
 });
 
 test('built package: the command loads neither client nor node before it knows its subcommand', () => {
-  expect(loadedBy('./moldau.js')).toEqual(['./base.js', './cli.js', './moldau.js', 'commander', 'picocolors']);
+  expect(loadedBy('./moldau.js')).toEqual(['./base.js', './cli.js', './moldau.js', 'commander']);
 });
 
 test.for(['./main.js', './broker-index.js', './topic.js', './client.js'])(

@@ -54,7 +54,10 @@ function broken(file: string, source: string, others: Readonly<Record<string, st
 }
 
 const IMPURE: readonly [string, string, string][] = [
-  ['time of day', 'export const x: unknown = Date.now();\n', 'noRestrictedGlobals'],
+  ['time of day', 'export const x: unknown = Date.now();\n', 'plugin'],
+  ['the date of today', 'export const x: unknown = new Date();\n', 'plugin'],
+  ['today as text', 'export const x: unknown = Date();\n', 'plugin'],
+  ['now destructured from Date', 'const { now } = Date;\nexport const x: unknown = now;\n', 'plugin'],
   ['monotonic time', 'export const x: unknown = performance.now();\n', 'noRestrictedGlobals'],
   ['timers', 'setTimeout(() => 1, 1);\n', 'noRestrictedGlobals'],
   ['turns of the event loop', 'setImmediate(() => 1);\n', 'noRestrictedGlobals'],
@@ -77,7 +80,9 @@ const IMPURE: readonly [string, string, string][] = [
   ['the locale', 'export const x: unknown = new Intl.NumberFormat();\n', 'noRestrictedGlobals'],
   ['the machine', 'export const x: unknown = navigator.language;\n', 'noRestrictedGlobals'],
   ['the process', 'export const x: unknown = process.pid;\n', 'noRestrictedGlobals'],
-  ['Buffer', 'export const x: unknown = Buffer.alloc(1);\n', 'noRestrictedGlobals'],
+  ['a request', "export const x: unknown = fetch('x');\n", 'noRestrictedGlobals'],
+  ['a socket', "import { connect } from 'node:net';\nexport const x: unknown = connect;\n", 'noRestrictedImports'],
+  ['a module of Node, loaded late', "export const x: unknown = import('node:fs');\n", 'noRestrictedImports'],
   ['globalThis', 'export const x: unknown = globalThis.name;\n', 'noRestrictedGlobals'],
   [
     'a module of Node',
@@ -98,8 +103,13 @@ test('lint: non-deterministic APIs are rejected, except in packages that impleme
   expect(brokenByFile(Object.assign({}, ...sources))).toEqual(Object.assign({}, ...expected));
 });
 
-test('lint: other functions of Math and WeakMap are allowed', () => {
-  const source = 'export const x: number = Math.max(Math.floor(Math.PI), new WeakMap().has({}) ? 1 : 2);\n';
+test('lint: built-ins that only compute are allowed', () => {
+  const source = `import { isIP } from 'node:net';
+import { styleText } from 'node:util';
+
+export const x: number = Math.max(Math.floor(Math.PI), new WeakMap().has({}) ? 1 : 2);
+export const y: unknown = [new Date(Date.UTC(2000, 1)), Buffer.from('a'), isIP('a'), styleText];
+`;
   expect(broken('packages/cluster/broker/src/x.ts', source)).toEqual([]);
 });
 

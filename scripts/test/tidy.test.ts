@@ -1,6 +1,6 @@
 import path from 'node:path';
 import { expect, test } from 'vitest';
-import { EXPORTS, LAYERS } from '../check/layers.ts';
+import { EXPORTS } from '../check/layers.ts';
 import { tidy } from '../check/tidy.ts';
 import { MadeUpTree } from './made-up-tree.ts';
 
@@ -14,9 +14,9 @@ const manifest = (changes: Manifest = {}): string =>
   JSON.stringify({ exports: { '.': './src/index.ts' }, dependencies: {}, ...changes });
 const references = (...paths: string[]): string =>
   JSON.stringify({ references: paths.map((reference) => ({ path: reference })) });
-const tsconfig = (fence: 'pure' | 'node', ...paths: string[]): string =>
+const tsconfig = (platform: 'browser' | 'node', ...paths: string[]): string =>
   JSON.stringify({
-    extends: `../../../tsconfig.${fence}.json`,
+    extends: `../../../tsconfig.${platform}.json`,
     compilerOptions: { rootDir: 'src', outDir: 'dist', tsBuildInfoFile: 'dist/.tsbuildinfo' },
     include: ['src'],
     ...JSON.parse(references(...paths)),
@@ -33,10 +33,10 @@ const TIDY: Readonly<Record<string, string>> = {
   'docs/decisions/libraries.md': '# Libraries\n\n| 2 | `vitest`, `lodash` | tests | speed | `fast-check` |\n',
   'tsconfig.json': references('packages/foundation/base', 'packages/cluster/raft', './tsconfig.tests.json'),
   'packages/foundation/base/package.json': manifest(),
-  'packages/foundation/base/tsconfig.json': tsconfig('pure'),
+  'packages/foundation/base/tsconfig.json': tsconfig('node'),
   'packages/foundation/base/src/index.ts': 'export {};\n',
   'packages/cluster/raft/package.json': manifest({ dependencies: { '@moldau/base': 'workspace:*' } }),
-  'packages/cluster/raft/tsconfig.json': tsconfig('pure', '../../foundation/base'),
+  'packages/cluster/raft/tsconfig.json': tsconfig('node', '../../foundation/base'),
   'packages/cluster/raft/README.md': '# Raft\n',
   'packages/cluster/raft/src/index.ts': "export { x } from './x.ts';\n",
   'packages/cluster/raft/src/x.ts': "import { y } from '@moldau/base';\nexport const x: number = y;\n",
@@ -54,7 +54,7 @@ function packages(imports: Readonly<Record<string, readonly string[]>>): Record<
       dependencies: Object.fromEntries(dependencies),
     });
     files[`packages/${place}/tsconfig.json`] = tsconfig(
-      LAYERS[name]?.pure ? 'pure' : 'node',
+      'node',
       ...others.map((other) => path.posix.relative(place, other)),
     );
   }
@@ -148,23 +148,23 @@ const UNTIDY: readonly [string, Readonly<Record<string, string>>, RegExp][] = [
   ],
   [
     'a missing project reference',
-    { 'packages/cluster/raft/tsconfig.json': tsconfig('pure') },
+    { 'packages/cluster/raft/tsconfig.json': tsconfig('node') },
     /missing \[\.\.\/\.\.\/foundation\/base\]/,
   ],
   [
     'a needless project reference',
-    { 'packages/foundation/base/tsconfig.json': tsconfig('pure', '../../cluster/raft') },
+    { 'packages/foundation/base/tsconfig.json': tsconfig('node', '../../cluster/raft') },
     /too many \[\.\.\/\.\.\/cluster\/raft\]/,
   ],
   [
-    'a pure package with the types of Node',
-    { 'packages/cluster/raft/tsconfig.json': tsconfig('node', '../../foundation/base') },
-    /raft\/tsconfig\.json: .*tsconfig\.pure\.json/,
+    'a package of Node with the types of a browser',
+    { 'packages/cluster/raft/tsconfig.json': tsconfig('browser', '../../foundation/base') },
+    /raft\/tsconfig\.json: .*tsconfig\.node\.json/,
   ],
   [
-    'a pure package that adds the types of Node itself',
+    'a package with compiler options of its own',
     {
-      'packages/cluster/raft/tsconfig.json': tsconfig('pure', '../../foundation/base').replace(
+      'packages/cluster/raft/tsconfig.json': tsconfig('node', '../../foundation/base').replace(
         '"rootDir"',
         '"types":["node"],"rootDir"',
       ),

@@ -1,14 +1,24 @@
-/** A map that drops its least recently used entries when they are too many or too large together. */
-export class RecentlyUsed<K, V> {
-  readonly #limits: { readonly entriesMax: number; readonly sizeMax?: number };
-  readonly #entries = new Map<K, { readonly value: V; readonly size: number; isUsed: boolean }>();
-  readonly #onEvicted: ((value: V) => void) | undefined;
-  #size = 0;
-  #newest: K | undefined;
+import { LRUCache } from 'lru-cache';
 
-  constructor(limits: { readonly entriesMax: number; readonly sizeMax?: number }, onEvicted?: (value: V) => void) {
+interface Entry<V> {
+  readonly value: V;
+  isUsed: boolean;
+}
+
+/** A map that drops its least recently used entries when they are too many or too large together. */
+export class RecentlyUsed<K extends string | number | object, V> {
+  readonly #entries: LRUCache<K, Entry<V>>;
+  readonly #onEvicted: ((value: V) => void) | undefined;
+
+  constructor(limits: { readonly entriesMax?: number; readonly sizeMax?: number }, onEvicted?: (value: V) => void) {
+    const { entriesMax = 0, sizeMax } = limits;
     this.#onEvicted = onEvicted;
-    this.#limits = limits;
+    this.#entries = new LRUCache({
+      // The library allocates all of `max` at once. A limit of the count alone is therefore one of entries of size 1.
+      max: sizeMax === undefined ? 0 : entriesMax,
+      maxSize: Math.max(1, Math.floor(sizeMax ?? entriesMax)),
+      dispose: ({ value }, _, reason) => reason === 'evict' && onEvicted?.(value),
+    });
   }
 
   get count(): number {
@@ -17,37 +27,22 @@ export class RecentlyUsed<K, V> {
 
   get(key: K): V | undefined {
     const entry = this.#entries.get(key);
-    if (entry === undefined) return undefined;
-    entry.isUsed = true;
-    if (key === this.#newest) return entry.value;
-    this.#entries.delete(key);
-    this.#entries.set(key, entry);
-    this.#newest = key;
-    return entry.value;
+    if (entry !== undefined) entry.isUsed = true;
+    return entry?.value;
   }
 
   /** The new entry stays, even if it exceeds the limit by itself. */
-  set(key: K, value: V, size = 0): void {
-    this.delete(key);
-    const { entriesMax, sizeMax = Infinity } = this.#limits;
-    for (const [oldest, evicted] of this.#entries) {
-      if (this.#entries.size < entriesMax && this.#size + size <= sizeMax) break;
-      this.delete(oldest);
-      this.#onEvicted?.(evicted.value);
-    }
-    this.#entries.set(key, { value, size, isUsed: true });
-    this.#size += size;
-    this.#newest = key;
+  set(key: K, value: V, size = 1): void {
+    this.#entries.set(key, { value, isUsed: true }, { size: Math.min(Math.max(1, size), this.#entries.maxSize) });
   }
 
   delete(key: K): void {
-    this.#size -= this.#entries.get(key)?.size ?? 0;
     this.#entries.delete(key);
   }
 
   /** Evicts the entries that were neither set nor read since the last call. */
   evictUnused(): void {
-    for (const [key, entry] of this.#entries) {
+    for (const [key, entry] of [...this.#entries.entries()]) {
       if (entry.isUsed) entry.isUsed = false;
       else {
         this.delete(key);
@@ -58,6 +53,5 @@ export class RecentlyUsed<K, V> {
 
   clear(): void {
     this.#entries.clear();
-    this.#size = 0;
   }
 }

@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
+import { styleText } from 'node:util';
 import { assert, isLoopback, type Logger, printable, printableLines } from '@moldau/base';
 import type { Admin, Client } from '@moldau/client';
-import { createColors } from 'picocolors';
 import { EXIT, type Explanation, explain, UNREACHABLE_HINT, unreachableHint, usageError } from './cli-error.ts';
 import type { Target, TargetOptions } from './connection/target.ts';
 import { durationMs } from './input/duration.ts';
@@ -193,18 +193,18 @@ export class Context {
       this.io.stderr.write(`${toJson({ code, message, hint, name })}\n`);
       return;
     }
-    const colors = createColors(this.#hasColor());
+    const label = this.#hasColor() ? styleText('red', 'error', { validateStream: false }) : 'error';
     const subject = name === undefined || message.includes(name) ? '' : `${name}: `;
     // Further lines of a message are indented, so that a server's text cannot pass for a hint.
-    this.io.stderr.write(`${colors.red('error')}: ${printableLines(subject + message).replaceAll('\n', '\n    ')}\n`);
+    this.io.stderr.write(`${label}: ${printableLines(subject + message).replaceAll('\n', '\n    ')}\n`);
     if (code !== 'USAGE' && code !== 'FAILED') this.io.stderr.write(`  why: ${code}\n`);
     if (hint !== undefined && hint !== '') this.io.stderr.write(`  try: ${printable(hint)}\n`);
   }
 
   /** Colors the text green or red, if stdout shows colors. */
   paint(good: boolean, text: string): string {
-    const colors = createColors(this.#hasColor() && this.io.stdout.isTTY === true);
-    return good ? colors.green(text) : colors.red(text);
+    const hasColor = this.#hasColor() && this.io.stdout.isTTY === true;
+    return hasColor ? styleText(good ? 'green' : 'red', text, { validateStream: false }) : text;
   }
 
   /**

@@ -1,10 +1,9 @@
 import { printable } from '@moldau/base';
 import type { NodeStatus } from '@moldau/local-cluster';
-import type pc from 'picocolors';
 import type { Order } from './topics.ts';
 
-/** The colour functions of picocolors, or ones that do nothing. */
-export type Colors = ReturnType<typeof pc.createColors>;
+/** `styleText` of Node, which leaves the text as it is if stdout shows no colours. */
+export type Paint = (style: 'bold' | 'dim' | 'cyan' | 'green' | 'red' | 'yellow', text: string) => string;
 
 /** Everything that the view shows. */
 export interface ViewState {
@@ -38,26 +37,26 @@ export interface PartitionView {
 }
 
 /** Returns the lines of the screen. Stopped nodes, partitions without a leader and out-of-sync replicas are red. */
-export function renderView(view: ViewState, colors: Colors): string[] {
+export function renderView(view: ViewState, paint: Paint): string[] {
   return [
-    colors.bold('Moldau') +
-      colors.dim(`   Ctrl-C stops it; in another shell: npx moldau dev kill|start 1${view.dataOption}`),
-    [...view.services].map(([name, url]) => `${name} ${colors.cyan(url)}`).join('  '),
-    view.nodes.map((node) => nodeCell(node, colors)).join('   '),
+    paint('bold', 'Moldau') +
+      paint('dim', `   Ctrl-C stops it; in another shell: npx moldau dev kill|start 1${view.dataOption}`),
+    [...view.services].map(([name, url]) => `${name} ${paint('cyan', url)}`).join('  '),
+    view.nodes.map((node) => nodeCell(node, paint)).join('   '),
     '',
-    `prices  ${colors.bold(String(view.acknowledgedPerSecond).padStart(6))} acknowledged/s   ${view.acknowledged} in all`,
+    `prices  ${paint('bold', String(view.acknowledgedPerSecond).padStart(6))} acknowledged/s   ${view.acknowledged} in all`,
     `averages  ${[...view.averages]
       .map(([symbol, average]) => `${printable(symbol)} ${average.toFixed(2)}`)
       .sort()
       .join('   ')}`,
     '',
-    colors.dim('partition  leader  in sync    high watermark'),
-    ...view.partitions.map((partition) => partitionLine(partition, colors)),
+    paint('dim', 'partition  leader  in sync    high watermark'),
+    ...view.partitions.map((partition) => partitionLine(partition, paint)),
     '',
-    colors.dim(`orders (${view.orderCount}), ${view.database.rows} rows in ${view.database.file}`),
-    ...view.orders.map((order) => orderLine(order, colors)),
+    paint('dim', `orders (${view.orderCount}), ${view.database.rows} rows in ${view.database.file}`),
+    ...view.orders.map((order) => orderLine(order, paint)),
     '',
-    ...view.notices.map((notice) => colors.yellow(notice)),
+    ...view.notices.map((notice) => paint('yellow', notice)),
   ];
 }
 
@@ -74,19 +73,19 @@ export function renderPlain(view: ViewState): string {
   ].join('; ');
 }
 
-function nodeCell({ name, state, pid }: NodeStatus, colors: Colors): string {
-  if (state === 'running') return `${colors.green('●')} ${name} ${colors.dim(String(pid))}`;
-  return colors.red(`● ${name} ${state}`);
+function nodeCell({ name, state, pid }: NodeStatus, paint: Paint): string {
+  if (state === 'running') return `${paint('green', '●')} ${name} ${paint('dim', String(pid))}`;
+  return paint('red', `● ${name} ${state}`);
 }
 
-function partitionLine({ partition, leader, replicas, isr, highWatermark }: PartitionView, colors: Colors): string {
-  const members = replicas.map((id) => (isr.includes(id) ? String(id) : colors.red(String(id)))).join(' ');
+function partitionLine({ partition, leader, replicas, isr, highWatermark }: PartitionView, paint: Paint): string {
+  const members = replicas.map((id) => (isr.includes(id) ? String(id) : paint('red', String(id)))).join(' ');
   const padding = ' '.repeat(Math.max(0, 9 - replicas.join(' ').length));
-  const leads = leader < 0 ? colors.red('none'.padStart(6)) : String(leader).padStart(6);
+  const leads = leader < 0 ? paint('red', 'none'.padStart(6)) : String(leader).padStart(6);
   return `${String(partition).padStart(9)}  ${leads}  ${members}${padding}  ${String(highWatermark ?? '?').padStart(14)}`;
 }
 
-function orderLine({ strategy = '', symbol, date, side, quantity, price }: Order, colors: Colors): string {
-  const sided = side === 'buy' ? colors.green('buy ') : colors.red('sell');
+function orderLine({ strategy = '', symbol, date, side, quantity, price }: Order, paint: Paint): string {
+  const sided = side === 'buy' ? paint('green', 'buy ') : paint('red', 'sell');
   return `${printable(String(date))}  ${sided} ${String(quantity).padStart(4)} ${printable(symbol).padEnd(6)} at ${price.toFixed(2).padStart(9)}  ${printable(String(strategy))}`;
 }

@@ -1,9 +1,9 @@
 import { existsSync } from 'node:fs';
 import { DatabaseSync } from 'node:sqlite';
 import { setTimeout as delay } from 'node:timers/promises';
+import { styleText } from 'node:util';
 import { type Client, MoldauError } from '@moldau/client';
 import type { DevContext } from '@moldau/local-cluster';
-import pc from 'picocolors';
 import type { Attention } from './attention.ts';
 import type { CommittedRecords } from './committed-records.ts';
 import { type PartitionView, renderPlain, renderView, type ViewState } from './live-view.ts';
@@ -67,7 +67,7 @@ export async function runView(context: DevContext, { client, seen, file, attenti
     };
     samples.push({ acknowledged, atMs: nowMs });
     if (samples.length >= PLAIN_LINE_MS / intervalMs) before = samples.shift() ?? before;
-    if (screen) screen.draw(renderView(view, pc));
+    if (screen) screen.draw(renderView(view, styleText));
     else if (attention.isWatched) stdout.write(`${renderPlain(view)}\n`);
   }
   screen?.close();

@@ -1,5 +1,5 @@
+import { styleText } from 'node:util';
 import { TestDriver } from '@moldau/streams';
-import pc from 'picocolors';
 import { describe, expect, test } from 'vitest';
 import { Attention } from '../src/attention.ts';
 import { publishedCount } from '../src/earlier-data.ts';
@@ -136,7 +136,7 @@ describe('live view', () => {
   };
 
   test('the screen shows nodes, partitions, orders', () => {
-    expect(renderView(view, pc.createColors(false)).slice(1)).toMatchInlineSnapshot(`
+    expect(renderView(view, (_, text) => text).slice(1)).toMatchInlineSnapshot(`
       [
         "console http://127.0.0.1:8080",
         "● broker-1 7   ● broker-2 killed",
@@ -156,11 +156,11 @@ describe('live view', () => {
   });
 
   test('printed commands select this cluster', () => {
-    expect(renderView(view, pc.createColors(false))[0]).toContain('npx moldau dev kill|start 1 --data d');
+    expect(renderView(view, (_, text) => text)[0]).toContain('npx moldau dev kill|start 1 --data d');
   });
 
   test('stopped nodes and replicas are red', () => {
-    const text = renderView(view, pc.createColors(true)).join('\n');
+    const text = renderView(view, (style, text) => styleText(style, text, { validateStream: false })).join('\n');
     expect(text).toContain('\u001b[31m● broker-2 killed\u001b[39m');
     expect(text).toContain('\u001b[31m2\u001b[39m');
   });

@@ -77,10 +77,8 @@ export class BlobCache {
     this.#ports = ports;
     this.#bucket = bucket;
     this.#budget = new BlockBudget({ blockBytes: limits.blockBytes, bytesMax: limits.cacheBytes * SHARES.recent });
-    this.#nodes = new RecentlyUsed({ entriesMax: Infinity, sizeMax: limits.cacheBytes * SHARES.nodes });
-    this.#recent = new RecentlyUsed({ entriesMax: Infinity, sizeMax: limits.cacheBytes * SHARES.recent }, (plain) =>
-      this.#loans.drop(plain),
-    );
+    this.#nodes = new RecentlyUsed({ sizeMax: limits.cacheBytes * SHARES.nodes });
+    this.#recent = new RecentlyUsed({ sizeMax: limits.cacheBytes * SHARES.recent }, (plain) => this.#loans.drop(plain));
   }
 
   has(at: Pointer): boolean {

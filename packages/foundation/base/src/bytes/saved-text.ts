@@ -1,8 +1,5 @@
 import { MalformedBytesError } from './reader.ts';
 
-// A web global that every runtime has. Pure packages are compiled without a library that declares it.
-declare const TextDecoder: new (encoding: string, options: { readonly fatal: boolean }) => Decoder;
-
 interface Decoder {
   decode(bytes: Uint8Array, options?: { readonly stream: boolean }): string;
 }

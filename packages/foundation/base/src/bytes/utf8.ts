@@ -1,15 +1,5 @@
 import { kindOf } from '../kind-of.ts';
 
-// Two web globals that every runtime has. Pure packages are compiled without a library that declares them.
-declare const TextEncoder: new () => {
-  encode(text: string): Uint8Array<ArrayBuffer>;
-  encodeInto(text: string, bytes: Uint8Array): { readonly read: number; readonly written: number };
-};
-declare const TextDecoder: new (
-  label: 'utf-8',
-  options: { fatal: boolean; ignoreBOM: boolean },
-) => { decode(bytes: Uint8Array): string };
-
 /** V8 keeps arrays up to this size in its heap. A loop fills one faster than the encoder allocates its buffer. */
 const SHORT_LENGTH_MAX = 64;
 const ASCII_END = 128;

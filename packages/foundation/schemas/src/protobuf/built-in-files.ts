@@ -1,13 +1,12 @@
 /**
- * The files that Confluent's serializers import without a reference. Those of google/protobuf come from
- * `@bufbuild/protobuf`. The others have only what decides the wire format.
+ * The files that Confluent's serializers import without a reference. Those of google/protobuf are
+ * complete. The others have only what decides the wire format.
  */
 
-import { type DescFile, toJson } from '@bufbuild/protobuf';
-import * as known from '@bufbuild/protobuf/wkt';
 import { getOrCreate } from '@moldau/base';
 import type { FileDeclaration } from './declarations.ts';
 import type { FileDescriptor } from './descriptor-shape.ts';
+import { WELL_KNOWN } from './gen/well-known.ts';
 import { withMapFields } from './map-entries.ts';
 import { parseText } from './parse-text.ts';
 import { readDescriptor } from './read-descriptor.ts';
@@ -19,7 +18,7 @@ export function builtInFile(path: string): FileDeclaration | undefined {
   const source = BUILT_IN_FILES.get(path);
   if (source === undefined) return undefined;
   return getOrCreate(declarations, path, () =>
-    typeof source === 'string' ? parseText(source) : declarationOf(source),
+    path in WELL_KNOWN ? declarationOf(JSON.parse(source)) : parseText(source),
   );
 }
 
@@ -27,9 +26,8 @@ export function isBuiltInFile(file: FileDeclaration): boolean {
   return [...declarations.values()].includes(file);
 }
 
-function declarationOf({ proto }: DescFile): FileDeclaration {
-  const json = toJson(known.FileDescriptorProtoSchema, proto, { useProtoFieldName: true, alwaysEmitImplicit: true });
-  const declaration = readDescriptor(json as unknown as FileDescriptor, (_kind, options) =>
+function declarationOf(descriptor: FileDescriptor): FileDeclaration {
+  const declaration = readDescriptor(descriptor, (_kind, options) =>
     ['map_entry', 'packed'].flatMap((name) => (options?.[name] ? { name, value: { kind: 'word', text: 'true' } } : [])),
   );
   return withMapFields(declaration, 'all');
@@ -55,23 +53,10 @@ function file(path: string, imports: readonly string[], ...definitions: string[]
 }
 
 const METAS = { File: 'file', Message: 'message', Field: 'field', Enum: 'enum', EnumValue: 'enum_value' };
-const WELL_KNOWN = [
-  known.file_google_protobuf_any,
-  known.file_google_protobuf_api,
-  known.file_google_protobuf_descriptor,
-  known.file_google_protobuf_duration,
-  known.file_google_protobuf_empty,
-  known.file_google_protobuf_field_mask,
-  known.file_google_protobuf_source_context,
-  known.file_google_protobuf_struct,
-  known.file_google_protobuf_timestamp,
-  known.file_google_protobuf_type,
-  known.file_google_protobuf_wrappers,
-];
 
-/** The descriptor or the text of each file by its path. */
-export const BUILT_IN_FILES: ReadonlyMap<string, DescFile | string> = new Map<string, DescFile | string>([
-  ...WELL_KNOWN.map((one) => [one.proto.name, one] as const),
+/** The descriptor as JSON, or the text, of each file by its path. */
+export const BUILT_IN_FILES: ReadonlyMap<string, string> = new Map<string, string>([
+  ...Object.entries(WELL_KNOWN),
   file(
     'google/type/calendar_period',
     [],

@@ -2,14 +2,13 @@
 // not run the schema again. Format 1 is JSON, in which what JSON lacks is `{"$moldau": KIND, "value": ...}`.
 import { utf8Decode, utf8Encode } from '@moldau/base';
 import type { Codec } from '@moldau/client';
-import { dateAt } from '../date-at.ts';
 
 const TAG = '$moldau';
 
 type Entries = [string, unknown][];
 
 const REVIVERS: Readonly<Record<string, (value: unknown) => unknown>> = {
-  Date: (value) => dateAt(Number(value)),
+  Date: (value) => new Date(Number(value)),
   bigint: (value) => BigInt(String(value)),
   number: (value) => Number(value),
   undefined: () => undefined,

@@ -1,4 +1,5 @@
 import type { ScanEvent } from '@moldau/gateway';
+import { EventSourceParserStream } from 'eventsource-parser/stream';
 import { request } from '../api/request.ts';
 import { encoded, type Query, queryOf } from '../state/address.ts';
 
@@ -36,19 +37,11 @@ export async function* scanEvents(topic: string, query: Query, signal: AbortSign
 
 type Received = ScanEvent | { readonly event: 'failure'; readonly data: { readonly message: string } };
 
-/** Parses server-sent events. It relies on the server writing an event's name first, and then its data in one line. */
 async function* eventsOf(body: ReadableStream<Uint8Array<ArrayBuffer>>): AsyncGenerator<Received> {
-  const reader = body.pipeThrough(new TextDecoderStream()).getReader();
-  let [rest, event] = ['', ''];
+  const reader = body.pipeThrough(new TextDecoderStream()).pipeThrough(new EventSourceParserStream()).getReader();
   for (;;) {
     const { value } = await reader.read().catch((cause: unknown) => Promise.reject(new Error(LOST, { cause })));
     if (value === undefined) return;
-    const lines = value.split('\n');
-    lines[0] = rest + lines[0];
-    rest = lines.pop() ?? '';
-    for (const line of lines) {
-      if (line.startsWith('event: ')) event = line.slice('event: '.length);
-      if (line.startsWith('data: ')) yield { event, data: JSON.parse(line.slice('data: '.length)) } as Received;
-    }
+    yield { event: value.event, data: JSON.parse(value.data) } as Received;
   }
 }
