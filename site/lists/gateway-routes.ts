@@ -1,4 +1,3 @@
-import { groupBy } from '@moldau/base';
 import { HEALTH, METRICS } from '../../packages/services/gateway/src/app/service-definitions.ts';
 import { gatewayApp } from '../../packages/services/gateway/src/gateway-app.ts';
 import { quoted, table } from './table.ts';
@@ -22,7 +21,7 @@ interface Route {
 
 /** Returns a section with a table for each tag of the gateway's routes. */
 export async function gatewayRouteList(): Promise<string> {
-  const sections = [...groupBy(await gatewayRoutes(), ({ tag }) => tag)].flatMap(([tag, routes]) => [
+  const sections = [...Map.groupBy(await gatewayRoutes(), ({ tag }) => tag)].flatMap(([tag, routes]) => [
     `### ${tag}`,
     table(
       ['route', 'what it does', 'query parameters'],

@@ -1,4 +1,3 @@
-import { deferred } from '@moldau/base';
 import { type Client, json, string } from '@moldau/client';
 import { until } from '../support/until.ts';
 
@@ -42,7 +41,7 @@ export async function stageTransaction(stack: AsyncDisposableStack, client: Clie
   const producer = stack.use(
     client.producer({ transactionalId: 'checkout-1', transactionTimeoutMs: 900_000, value: string() }),
   );
-  const [written, ended] = [deferred(), deferred()];
+  const [written, ended] = [Promise.withResolvers(), Promise.withResolvers()];
   const work = producer.transaction((transaction) => {
     written.resolve(
       Promise.all([0, 0, 1].map((partition) => transaction.send('payments', { value: 'paid', partition }))),

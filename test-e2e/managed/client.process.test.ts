@@ -4,7 +4,6 @@ import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import type { AddressInfo, Socket } from 'node:net';
 import { createServer } from 'node:tls';
-import { deferred } from '@moldau/base';
 import { type Client, createClient, type NodeClientOptions, string } from '@moldau/client';
 import { pinoLogger } from '@moldau/host';
 import { needsSystem } from '@moldau/sim-host/test-platform';
@@ -124,7 +123,7 @@ test('managed client: topics are created within the quota of partition changes',
 
 test('managed client: a TLS connection names its broker, and has TCP keep-alive', async (context) => {
   needsSystem(context, 'Linux', 'it reads the timer of the socket from /proc');
-  const named = deferred<string>();
+  const named = Promise.withResolvers<string>();
   await using server = createServer({ SNICallback: (name) => named.resolve(name) });
   await once(server.listen(0, '127.0.0.1'), 'listening');
   const { port } = server.address() as AddressInfo;

@@ -1,5 +1,4 @@
 /** What the cluster of the pictures has besides the trading example. */
-import { deferred } from '@moldau/base';
 import { bytes, type Client, json, string } from '@moldau/client';
 import { frame, RegistryClient } from '@moldau/registry-client';
 import { parseSchema } from '@moldau/schemas';
@@ -96,7 +95,7 @@ export async function leaveTransactionOpen(client: Client, stack: AsyncDisposabl
   const producer = stack.use(
     client.producer({ transactionalId: 'checkout-1', value: json(), transactionTimeoutMs: 900_000 }),
   );
-  const [sent, ended] = [deferred<unknown>(), deferred<void>()];
+  const [sent, ended] = [Promise.withResolvers<unknown>(), Promise.withResolvers<void>()];
   const committed = producer.transaction(async (transaction) => {
     sent.resolve(await transaction.send('clickstream', { value: { at: 0 } }));
     await ended.promise;

@@ -1,7 +1,6 @@
 /** Five troubles, and the way from the first screen of the console to the cause of each. */
 import { randomBytes } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { deferred } from '@moldau/base';
 import { bytes, type Client, json, string } from '@moldau/client';
 import type { Locator, Page } from 'playwright-core';
 import { until } from '../../support/until.ts';
@@ -44,7 +43,7 @@ export const STUCK_CONSUMER: Trouble = {
     const send = (invoice: number) =>
       producer.send('invoices', { value: { invoice, total: invoice === 41 ? '12,50' : 12.5 } });
     await Promise.all(Array.from({ length: 260 }, (_, invoice) => send(invoice)));
-    const [stuck, mended] = [deferred<void>(), deferred<void>()];
+    const [stuck, mended] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
     const consumer = client.consumer({
       group: 'invoicing',
       topics: ['invoices'],

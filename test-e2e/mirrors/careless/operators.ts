@@ -1,4 +1,3 @@
-import { deferred } from '@moldau/client/parts';
 import { failbackLine, followSimpleAdvice } from './advice.ts';
 import type { Copiers } from './copiers.ts';
 import { type Command, hasReversed, otherSide, SIDES, type Side } from './history.ts';
@@ -107,7 +106,7 @@ export class Operators {
 
   /** Resolves when the command has ended or is frozen. */
   #type([side, line]: Order): Promise<unknown> {
-    const frozen = deferred<void>();
+    const frozen = Promise.withResolvers<void>();
     this.#typed.push([side, line]);
     const job = startCommand(this.#stage, side, line, this.#mishap(frozen.resolve));
     const ended = job.ended.then((command) => this.#react(command));

@@ -1,4 +1,3 @@
-import { deferred } from '@moldau/client/parts';
 import { MirrorWorld } from '../../../packages/services/mirror/test/simulated-cluster/mirror-world.ts';
 import { adviceLeadsToAMirror } from './checkers/ending.ts';
 import { revokedStaysRevoked } from './checkers/rights.ts';
@@ -31,7 +30,7 @@ await loadCommands([
 /** @throws Error if a node, a copier or a command ends with a bug */
 export async function runSeed(seed: number): Promise<Run> {
   const witness = new Witness();
-  const { promise, resolve } = deferred<Run>();
+  const { promise, resolve } = Promise.withResolvers<Run>();
   await MirrorWorld.run(
     {
       seed,

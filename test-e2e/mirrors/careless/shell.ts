@@ -3,7 +3,6 @@
 import { Readable, Writable } from 'node:stream';
 import { type CliIo, run } from '@moldau/cli';
 import { Client } from '@moldau/client';
-import { deferred } from '@moldau/client/parts';
 import type { Command, Side } from './history.ts';
 import type { Ports, Stage } from './stage.ts';
 
@@ -25,7 +24,7 @@ export function startCommand(stage: Stage, side: Side, line: string, onRequest?:
   const { machine, ports } = stage.start(side, line.startsWith('mirror run') ? 'copier' : 'operator');
   const command: Command = { side, line, startMs: stage.nowMs, endMs: Infinity, code: undefined, out: '', err: '' };
   stage.history.commands.push(command);
-  const { promise: ended, resolve } = deferred<Command>();
+  const { promise: ended, resolve } = Promise.withResolvers<Command>();
   const end = (code?: number): void => {
     if (command.endMs !== Infinity) return;
     Object.assign(command, { code, endMs: stage.nowMs });

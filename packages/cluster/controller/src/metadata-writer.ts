@@ -186,7 +186,9 @@ export class MetadataWriter implements QuorumListener {
     const { image, delta } = applyBatch(leading.projected, batch, { offset, epoch: leading.term });
     const { index, committed } = this.#quorum.propose(encodeBatch(records, timestampMs));
     assert(index === offset, 'a batch is proposed at the offset for which it was applied', { index, offset });
-    const { promise, resolve, reject } = deferred();
+    const { promise, resolve, reject } = Promise.withResolvers<void>();
+    // A batch without a waiting request may be lost. A waiting request sees the rejection on the same promise.
+    promise.catch(() => undefined);
     leading.projected = image;
     const settle = { done: resolve, lost: reject };
     leading.inFlight.push({ offset: index, image, delta, origin: { timestampMs, cause }, settled: promise, settle });
@@ -314,20 +316,4 @@ function outcomeUnknown(cause?: unknown): RequestError {
   const message =
     'This node stopped being the active controller before the change was committed; it may still be committed. Check whether it took effect before you try again.';
   return new RequestError('REQUEST_TIMED_OUT', message, { cause });
-}
-
-function deferred(): {
-  readonly promise: Promise<void>;
-  readonly resolve: () => void;
-  readonly reject: (error: Error) => void;
-} {
-  let resolve: () => void = () => assert(false, 'a promise runs its executor at once');
-  let reject: (error: Error) => void = () => assert(false, 'a promise runs its executor at once');
-  const promise = new Promise<void>((done, failed) => {
-    resolve = done;
-    reject = failed;
-  });
-  // A batch without a waiting request may be lost. A waiting request sees the rejection on the same promise.
-  promise.catch(() => undefined);
-  return { promise, resolve, reject };
 }

@@ -1,3 +1,5 @@
+import { DAY_MS } from '@moldau/base';
+
 /** Log configuration of a topic. It applies to each of the topic's logs. */
 export interface LogConfig {
   /**
@@ -56,7 +58,6 @@ export interface CompactionConfig {
   readonly tombstoneMs: number;
 }
 
-const DAY_MS = 24 * 60 * 60 * 1000;
 const MIB = 1024 * 1024;
 
 export const LOG_CONFIG_DEFAULT: LogConfig = {

@@ -1,4 +1,4 @@
-import { deferred, present } from '@moldau/base';
+import { present } from '@moldau/base';
 import { SimRandom } from '@moldau/sim-host';
 import { expect, test } from 'vitest';
 import { type LogConfig, LogDirectory, type LogMove, NO_PRODUCERS, type PartitionLog } from '../src/index.ts';
@@ -182,7 +182,7 @@ test('move: a target that hangs does not keep the source from its checkpoints', 
 
 test('move: no flush counts while the commit is open', async () => {
   const { world, a, b, log } = await filled('hold', SMALL_LOG, 2);
-  const commit = deferred<void>();
+  const commit = Promise.withResolvers<void>();
   const markVoid = (copy: string) => (copy === 'source' ? commit.promise : Promise.resolve());
   a.move(log, b, { bytesPerSecondMax: () => 1e9, markVoid, switched: () => undefined });
   await world.pass(1000);

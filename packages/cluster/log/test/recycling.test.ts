@@ -1,4 +1,4 @@
-import { deferred, present, pureChecksum } from '@moldau/base';
+import { present, pureChecksum } from '@moldau/base';
 import { describe, expect, test } from 'vitest';
 import { Compaction, type CompactionHost } from '../src/compaction/compaction.ts';
 import { dumpSegment, NO_PRODUCERS } from '../src/index.ts';
@@ -98,7 +98,7 @@ describe('a recycled segment', () => {
     world.disk.directIoBlockBytes = 4096;
     world.disk.capacityBytes = 1e9;
     world.config = { ...SMALL, checkpointBytes: 1e8 };
-    const [expiring, reading] = [deferred<boolean>(), deferred<boolean>()];
+    const [expiring, reading] = [Promise.withResolvers<boolean>(), Promise.withResolvers<boolean>()];
     const hasOtherNames = (): Promise<boolean> => {
       expiring.resolve(true);
       return reading.promise;

@@ -1,5 +1,5 @@
 import { setTimeout as delay } from 'node:timers/promises';
-import { deferred, type Logger } from '@moldau/base';
+import type { Logger } from '@moldau/base';
 import { type NodeDisk, runningDeadline } from '@moldau/host';
 import type { NodeConfig } from './node-config.ts';
 import { removeNodeInfo } from './node-file.ts';
@@ -35,7 +35,7 @@ export async function closeInTime(stopping: Stopping, open: OpenNode, reason: St
   const { config } = stopping;
   const timeoutMs = config.settings.integer('controlled.shutdown.timeout.ms');
   const alone = reason === 'supervisor gone' && !config.roles.has('broker');
-  const impatient = deferred<void>();
+  const impatient = Promise.withResolvers<void>();
   const patience = runningDeadline(timeoutMs * BROKER_SHARE, () => impatient.resolve());
   const closing = (async () => {
     if (alone) await delay(ORPHANED_CONTROLLER_MS);
@@ -85,7 +85,7 @@ function explain({ disk, logger }: Stopping, event: string): void {
 
 /** Giving up early would leave an overloaded node with more work, so only time in which it could run counts. */
 async function endsWithin(durationMs: number, work: Promise<void>): Promise<boolean> {
-  const tooLate = deferred<boolean>();
+  const tooLate = Promise.withResolvers<boolean>();
   const deadline = runningDeadline(durationMs, () => tooLate.resolve(false));
   return await Promise.race([work.then(() => true), tooLate.promise]).finally(() => deadline.cancel());
 }

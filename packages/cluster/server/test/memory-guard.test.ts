@@ -1,7 +1,7 @@
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { deferred, type Logger } from '@moldau/base';
+import type { Logger } from '@moldau/base';
 import { NodeTimers, systemClock } from '@moldau/host';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { guardMemory } from '../src/unit/memory-guard.ts';
@@ -33,7 +33,7 @@ function guarded(changed: Files) {
   };
   write({ ...FULL, ...changed });
   const killed: number[] = [];
-  const end = deferred<void>();
+  const end = Promise.withResolvers<void>();
   const shards = [1, 2, 3].map((pid) => ({
     label: `shard ${pid}`,
     process: { pid, ended: end.promise, kill: () => void killed.push(pid) },

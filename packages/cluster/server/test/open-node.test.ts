@@ -1,5 +1,4 @@
 import { setImmediate } from 'node:timers/promises';
-import { deferred } from '@moldau/base';
 import { EMPTY_IMAGE } from '@moldau/metadata';
 import { expect, test } from 'vitest';
 import { OpenNode } from '../src/open-node.ts';
@@ -27,7 +26,11 @@ test('open node: a node with two roles is ready when both run', async () => {
 });
 
 test('open node: the controller is closed too if the broker does not end in time', async () => {
-  const [broker, impatient, controller] = [deferred<void>(), deferred<void>(), deferred<void>()];
+  const [broker, impatient, controller] = [
+    Promise.withResolvers<void>(),
+    Promise.withResolvers<void>(),
+    Promise.withResolvers<void>(),
+  ];
   const closed: string[] = [];
   const open = new OpenNode(2);
   const closeController = (): Promise<void> => {

@@ -1,4 +1,7 @@
-const UNITS_MS: Readonly<Record<string, number>> = { ms: 1, s: 1_000, m: 60_000, h: 3_600_000, d: 86_400_000 };
+export const HOUR_MS = 3_600_000;
+export const DAY_MS = 86_400_000;
+
+const UNITS_MS: Readonly<Record<string, number>> = { ms: 1, s: 1_000, m: 60_000, h: HOUR_MS, d: DAY_MS };
 /** Sticky, so that the parts follow each other without a gap. */
 const PARTS = /(\d+(?:\.\d+)?)(ms|s|m|h|d)/gy;
 

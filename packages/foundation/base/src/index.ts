@@ -28,7 +28,7 @@ export { parseByteRate, unitExamples, withoutUnit } from './config-units.ts';
 export { CONNECTION_LIMITS, ConnectionCount, type ConnectionLimits } from './connection-limit.ts';
 export * from './decimal.ts';
 export { type Deferred, deferred } from './deferred.ts';
-export { parseDurationMs } from './duration.ts';
+export { DAY_MS, HOUR_MS, parseDurationMs } from './duration.ts';
 export * from './errors.ts';
 export { Fifo } from './fifo.ts';
 export { getOrCreate, groupBy } from './get-or-create.ts';

@@ -1,6 +1,7 @@
 /** The limits of declared queues, on which clients and controllers must agree. */
 
-const DAY_MS = 86_400_000;
+import { DAY_MS } from './duration.ts';
+
 /** Room for the headers and the error of a dead letter. */
 const LETTER_EXTRA_BYTES = 16_384;
 /** The highest value of `max.message.bytes`. */

@@ -1,5 +1,4 @@
 import type { AbortSignalLike } from './abort.ts';
-import { type Deferred, deferred } from './deferred.ts';
 import type { Timers } from './ports/timers.ts';
 
 /** Resolves after the delay, or as soon as the signal aborts. */
@@ -26,7 +25,7 @@ export function abortable<T>(
   aborted: (signal: AbortSignalLike) => Error,
 ): Promise<T> {
   if (signal === undefined) return promise;
-  const either = deferred<T>();
+  const either = Promise.withResolvers<T>();
   const onAbort = (): void => either.reject(aborted(signal));
   if (signal.aborted) onAbort();
   else signal.addEventListener('abort', onAbort, { once: true });
@@ -43,14 +42,14 @@ export function withTimeout<T>(
   promise: Promise<T>,
   { timeoutMs, late }: { readonly timeoutMs: number; readonly late: () => Error },
 ): Promise<T> {
-  const either = deferred<T>();
+  const either = Promise.withResolvers<T>();
   const timer = timers.after(Math.max(timeoutMs, 0), () => either.reject(late()));
   afterSettled(promise, () => timer.cancel(), either);
   return either.promise;
 }
 
 /** Cleans up and passes the result on. `finally` would take two more turns of the microtask queue. */
-function afterSettled<T>(promise: Promise<T>, cleanUp: () => void, { resolve, reject }: Deferred<T>): void {
+function afterSettled<T>(promise: Promise<T>, cleanUp: () => void, { resolve, reject }: PromiseWithResolvers<T>): void {
   promise.then(
     (value) => {
       cleanUp();

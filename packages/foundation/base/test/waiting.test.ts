@@ -1,13 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import {
-  abortable,
-  deferred,
-  LogThrottle,
-  PureAbortController,
-  sleep,
-  type Timers,
-  withTimeout,
-} from '../src/index.ts';
+import { abortable, LogThrottle, PureAbortController, sleep, type Timers, withTimeout } from '../src/index.ts';
 
 /** Timers that run when the test says so. */
 function manualTimers(): Pick<Timers, 'after'> & { readonly pending: Set<() => void> } {
@@ -40,7 +32,7 @@ describe('waiting', () => {
 
   test('an abortable promise rejects when its signal aborts', async () => {
     const controller = new PureAbortController<string>();
-    const waiting = abortable(deferred().promise, controller, ({ reason }) => new Error(String(reason)));
+    const waiting = abortable(Promise.withResolvers().promise, controller, ({ reason }) => new Error(String(reason)));
     controller.abort('closed');
     await expect(waiting).rejects.toThrow('closed');
   });
@@ -50,7 +42,7 @@ describe('waiting', () => {
     const limit = { timeoutMs: 5, late: () => new Error('late') };
     expect(await withTimeout(timers, Promise.resolve(1), limit)).toBe(1);
     expect(timers.pending.size).toBe(0);
-    const waiting = withTimeout(timers, deferred().promise, limit);
+    const waiting = withTimeout(timers, Promise.withResolvers().promise, limit);
     for (const run of timers.pending) run();
     await expect(waiting).rejects.toThrow('late');
   });

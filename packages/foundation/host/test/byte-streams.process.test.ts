@@ -1,6 +1,6 @@
 import { once } from 'node:events';
 import { connect } from 'node:net';
-import { deferred, parseAddress } from '@moldau/base';
+import { parseAddress } from '@moldau/base';
 import { byteStreamsSuite } from '@moldau/sim-host/suites';
 import { expect, test, vi } from 'vitest';
 import { NodeByteStreams, NodeTimers, systemClock } from '../src/index.ts';
@@ -17,7 +17,7 @@ byteStreamsSuite('TCP', async () => ({
 // This fails if a version of Node changes the fields that borrowed-reads.ts sets.
 test('TCP: the reads of a borrower share one buffer, and it notices a lost connection during a pause', async () => {
   const buffers: ArrayBufferLike[] = [];
-  const closed = deferred<string>();
+  const closed = Promise.withResolvers<string>();
   const listener = await new NodeByteStreams().listen({
     address: '127.0.0.1:0',
     open: (stream) => ({

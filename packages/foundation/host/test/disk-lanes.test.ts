@@ -1,5 +1,5 @@
 import { setImmediate } from 'node:timers/promises';
-import { type DiskLane, deferred } from '@moldau/base';
+import type { DiskLane } from '@moldau/base';
 import { expect, test } from 'vitest';
 import { DiskLanes, type Lane } from '../src/disk-lanes.ts';
 
@@ -60,7 +60,7 @@ test.each([2, 3, 4])('disk lanes: a disk works in all lanes while %i others and 
   const lanesOf = (disk: number) => names.map((name) => lanes.laneOf(`/${disk}`, name));
   const fill = (all: Lane[], task: () => Promise<unknown>) =>
     Promise.all(all.flatMap((lane) => Array.from({ length: 20 }, () => lane.run(task))));
-  const healed = deferred<void>();
+  const healed = Promise.withResolvers<void>();
   let [threads, done] = [0, 0];
   const sick = [lanes.watched('/0/store'), ...Array.from({ length: count }, (_, disk) => lanesOf(disk)).flat()];
   const hanging = fill(sick, () => {

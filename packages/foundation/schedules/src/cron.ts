@@ -8,7 +8,7 @@
  *
  * A local time is a number here: Unix time plus the offset of the zone. No zone changes its offset twice within a day.
  */
-import { RecentlyUsed } from '@moldau/base';
+import { DAY_MS, RecentlyUsed } from '@moldau/base';
 import { CronDate, CronPattern } from 'croner';
 
 export interface CronTiming {
@@ -17,7 +17,6 @@ export interface CronTiming {
 }
 
 const SECOND_MS = 1_000;
-const DAY_MS = 86_400_000;
 /** Number of parsed expressions that are kept. Each takes about 80 KB. */
 const PATTERNS_MAX = 64;
 /** Most steps of one search. A tick takes about five; only an expression whose times are skipped each year takes more. */

@@ -28,7 +28,7 @@ export { TopicStore } from './admin/store/topic-store.ts';
 export { CLIENT_ID_DEFAULT } from './core/base/client-id.ts';
 export { errorFromCall, errorFromWire, unlessError, unlessWithheld } from './core/base/errors.ts';
 export { partitionKey } from './core/base/partition-name.ts';
-export { abortable, type Deferred, deferred, delay, LinkedAbortController } from './core/base/waiting.ts';
+export { abortable, delay, LinkedAbortController } from './core/base/waiting.ts';
 export type { ClientParts } from './core/cluster/client-parts.ts';
 export { Coordinator } from './core/cluster/coordinator/coordinator.ts';
 export { throwGroupError } from './core/cluster/coordinator/group-errors.ts';

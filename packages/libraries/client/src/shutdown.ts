@@ -5,7 +5,6 @@ import {
   callingHandlers,
   HANDLERS_TIMEOUT_MS,
 } from './core/base/closing.ts';
-import { deferred } from './core/base/waiting.ts';
 import type { ConsumerUse } from './core/consumer/consumer-ties.ts';
 import type { ClientPorts } from './core/ports/ports.ts';
 
@@ -27,7 +26,7 @@ export class Shutdown {
   readonly libraries: Set<() => Promise<void>> = new Set();
   readonly #ports: ClientPorts;
   readonly #libraryLimit: CloseLimit;
-  readonly #librariesLate = deferred<void>();
+  readonly #librariesLate = Promise.withResolvers<void>();
   #stage: 'open' | 'handlers' | 'loops' | 'readers' | 'closed' = 'open';
   #options: CloseOptions = {};
   #deadlineMs = Infinity;

@@ -1,4 +1,3 @@
-import { deferred } from '@moldau/base';
 import {
   type AssignmentOptions,
   type Client,
@@ -32,8 +31,8 @@ async function newTopic(client: Client, options: TopicOptions = {}) {
     Promise.all(values.map((value) => producer.send(topic, { partition: 0, key: value[0] ?? '', value })));
   /** Sends one record in a transaction. The returned function resolves when the marker can be read. */
   const begin = async (value: string) => {
-    const sent = deferred<void>();
-    const outcome = deferred<void>();
+    const sent = Promise.withResolvers<void>();
+    const outcome = Promise.withResolvers<void>();
     const ended = transactional.transaction(async (transaction) => {
       await transaction.send(topic, { partition: 0, value });
       sent.resolve();

@@ -1,4 +1,3 @@
-import { deferred } from '@moldau/base';
 import { createClient, type JobFilter, string } from '@moldau/client';
 import { afterAll, expect, test, vi } from 'vitest';
 import { startCluster } from '../src/index.ts';
@@ -62,7 +61,7 @@ test('job admin: the jobs of a queue are counted, listed, cancelled and run befo
   expect(await admin.runJob({ ...queue, id: '@1:1' })).toMatchObject({ outcome: 'changed' });
   expect(await listed(queue)).toEqual(['@0:0 waiting', '@0:1 waiting held', '@1:1 waiting']);
 
-  const { promise: gate, resolve: open } = deferred<void>();
+  const { promise: gate, resolve: open } = Promise.withResolvers<void>();
   await using _ = client.worker('mails', { group: 'mails', ...TEXT, concurrency: 4 }, () => gate);
   await vi.waitFor(
     async () => expect(await listed({ ...queue, state: 'running' })).toEqual(['@0:0 running', '@1:1 running']),

@@ -1,4 +1,3 @@
-import { deferred } from '@moldau/base';
 import { defineQueue, defineTopic, string } from '@moldau/client';
 import { afterAll, expect, test } from 'vitest';
 import { startCluster } from '../src/index.ts';
@@ -22,7 +21,7 @@ test.each(['given', 'default'])('fate: a %s id tells each state, with and withou
     (await Promise.all(sent.map(({ id }) => queue.job(id)))).map(({ state }) => state).join(' ');
   expect(await states()).toBe('waiting waiting waiting delayed waiting');
   await queue.cancel(unwanted);
-  const [end, seen] = [deferred<void>(), new Set<string>()];
+  const [end, seen] = [Promise.withResolvers<void>(), new Set<string>()];
   const worker = client.worker(declared, { concurrency: 5 }, async (job) => {
     seen.add(job.id);
     if (job.value === 'bad') throw new Error('no such card');

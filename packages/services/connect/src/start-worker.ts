@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { deferred, type Logger } from '@moldau/base';
+import type { Logger } from '@moldau/base';
 import { type Client, createClient } from '@moldau/client';
 import { pinoLogger } from '@moldau/host';
 import { Membership } from './cluster/membership.ts';
@@ -72,7 +72,7 @@ interface Basics {
 /** Connects the parts of a worker. It stops when one of its loops fails. */
 class Worker implements ConnectWorker {
   readonly url: string;
-  readonly #closed = deferred<void>();
+  readonly #closed = Promise.withResolvers<void>();
   readonly closed: Promise<void> = this.#closed.promise;
   readonly #parts: WorkerParts & Basics;
   readonly #tasks: LocalTasks;

@@ -1,4 +1,3 @@
-import { deferred } from '@moldau/base';
 import { createClient, defineQueue, defineTopic, type NewAcl, string } from '@moldau/client';
 import { pinoLogger } from '@moldau/host';
 import { startCluster } from '@moldau/testing';
@@ -133,7 +132,7 @@ describe('open transactions', () => {
   /** Leaves a transaction open in a new topic, with a plain record after it. Returns its producer id. */
   async function leaveOpen(id: string): Promise<number> {
     await cluster.createTopic(id, { partitions: 1 });
-    const [written, ended] = [deferred(), deferred<void>()];
+    const [written, ended] = [Promise.withResolvers(), Promise.withResolvers<void>()];
     const work = client.producer({ transactionalId: id, value: string() }).transaction((transaction) => {
       written.resolve(transaction.send(id, { value: 'open' }));
       return ended.promise;

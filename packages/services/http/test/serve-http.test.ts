@@ -2,7 +2,6 @@ import { once } from 'node:events';
 import { type OutgoingHttpHeaders, request } from 'node:http';
 import { buffer } from 'node:stream/consumers';
 import { gunzipSync, gzipSync } from 'node:zlib';
-import { deferred } from '@moldau/base';
 import { MoldauError } from '@moldau/client';
 import { pinoLogger } from '@moldau/host';
 import { Hono } from 'hono';
@@ -130,7 +129,7 @@ describe('http server', () => {
   });
 
   test('a reader that stalls holds up the source of events, and is cut off', async () => {
-    const ended = deferred<number>();
+    const ended = Promise.withResolvers<number>();
     const data = 'x'.repeat(1024 * 1024);
     const app = new Hono<HttpEnv>().get('/', (c) =>
       eventStream(c, async function* () {
@@ -163,7 +162,7 @@ describe('http server', () => {
   });
 
   test('a stop lets a running request finish', async () => {
-    const begun = deferred<void>();
+    const begun = Promise.withResolvers<void>();
     const app = new Hono<HttpEnv>().get('/', async (c) => {
       begun.resolve();
       await once(c.env.interrupted, 'abort');

@@ -1,4 +1,4 @@
-import { deferred, type Logger } from '@moldau/base';
+import type { Logger } from '@moldau/base';
 import { createClient, MoldauError, type NodeClientOptions } from '@moldau/client';
 import { pinoLogger, sharedExposition } from '@moldau/host';
 import { Callers, checkListen, type ListenOptions, type PasswordMechanism, serveHttp } from '@moldau/http';
@@ -89,7 +89,7 @@ export async function startRegistry(options: RegistryOptions): Promise<Registry>
       if (!closing.signal.aborted) logger.error('registry.check_failed', { err });
     });
 
-    const stop = deferred<undefined>();
+    const stop = Promise.withResolvers<undefined>();
     const failed = reader.failed.then((failure) => ({ failure }));
     const closed = Promise.race([stop.promise, failed]).then(async (outcome) => {
       if (outcome !== undefined) logger.error('registry.failed', { err: outcome.failure });

@@ -4,7 +4,6 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { deferred } from '@moldau/base';
 import { type Admin, createClient, defineQueue, string } from '@moldau/client';
 import { streams, topic } from '@moldau/streams';
 import { type Cluster, startCluster } from '@moldau/testing';
@@ -174,7 +173,7 @@ beforeAll(async () => {
   const producer = cluster
     .client()
     .producer({ transactionalId: 'open', transactionTimeoutMs: 600_000, value: string() });
-  const [sent, end] = [deferred<void>(), deferred<void>()];
+  const [sent, end] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
   const open = producer.transaction(async (transaction) => {
     await transaction.send('pending', { value: 'open' });
     sent.resolve();

@@ -1,4 +1,3 @@
-import { deferred } from '@moldau/base';
 import { createClient, defineQueue, defineTopic, string } from '@moldau/client';
 import { startCluster } from '@moldau/testing';
 import { afterAll, expect, test } from 'vitest';
@@ -53,7 +52,7 @@ test('queue: describe shows the stored declaration', async () => {
 
 test('queue: a running job is not cancelled, and one that was tried may have started', async () => {
   const busy = defineQueue('busy', { value, orderBy: 'key' });
-  const [started, end] = [deferred<void>(), deferred<void>()];
+  const [started, end] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
   for (const id of ['first', 'second']) await client.queue(busy).send('x', { id, key: 'k' });
   await using _ = client.worker(busy, {}, () => {
     started.resolve();

@@ -1,4 +1,3 @@
-import { deferred } from '@moldau/base';
 import { createClient, string } from '@moldau/client';
 import { expect, test, vi } from 'vitest';
 import { RealCluster } from './real-cluster.ts';
@@ -13,7 +12,7 @@ test('queues: list and describe count the jobs with and without a worker, and de
   await send('bad');
   await send('later', { 'deliver-after': '1h' });
   await send('slow');
-  const [started, released] = [deferred<void>(), deferred<void>()];
+  const [started, released] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
   const options = { group: 'mailers', value: string(), concurrency: 1, retries: 0 };
   // Over the Kafka protocol a worker declares no queue, so retention does not wait for its jobs.
   await using kafka = createClient({ bootstrap: cluster.nodes.kafka.map((address) => `kafka://${address}`) });

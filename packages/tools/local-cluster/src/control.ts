@@ -3,7 +3,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import type { RequestListener } from 'node:http';
 import path from 'node:path';
-import { CONNECTION_LIMITS, deferred, uuidFromBytes } from '@moldau/base';
+import { CONNECTION_LIMITS, uuidFromBytes } from '@moldau/base';
 import { retryWhileBusy } from '@moldau/host';
 import { HttpListener, type HttpResponse, HttpTimeoutError, httpRequest, isSameSecret } from '@moldau/host/http';
 import { HOST } from './cluster-plan.ts';
@@ -63,7 +63,7 @@ export async function serveControl(
   stop: { readonly signal: AbortSignal; ask(): void },
 ): Promise<ControlServer> {
   const token = uuidFromBytes(randomBytes(16));
-  const closing = deferred<void>();
+  const closing = Promise.withResolvers<void>();
   const answer = async (url: string): Promise<ControlResponse> => {
     if (url === '/down') {
       stop.ask();

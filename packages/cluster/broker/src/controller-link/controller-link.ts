@@ -1,8 +1,6 @@
 import {
   Backoff,
   type ClusterId,
-  type Deferred,
-  deferred,
   type Logger,
   type NodeId,
   type Ports,
@@ -53,7 +51,7 @@ export class ControllerLink {
   #voters: readonly string[];
   #addresses: readonly string[];
   #active: ActiveController | undefined;
-  #search: Deferred<ActiveController> | undefined;
+  #search: PromiseWithResolvers<ActiveController> | undefined;
   #image: () => ClusterImage = () => EMPTY_IMAGE;
   #refusal: string | undefined;
   #searchStartMs = 0;
@@ -129,7 +127,7 @@ export class ControllerLink {
   find(): Promise<ActiveController> {
     if (this.#active !== undefined) return Promise.resolve(this.#active);
     if (this.#search !== undefined) return this.#search.promise;
-    const search = deferred<ActiveController>();
+    const search = Promise.withResolvers<ActiveController>();
     this.#search = search;
     this.#searchStartMs = this.#ports.clock.nowMs();
     this.#askAll(search).catch(search.reject);
@@ -199,7 +197,7 @@ export class ControllerLink {
   }
 
   /** Each node has at most one open question, and its answer counts however late it is. */
-  async #askAll(search: Deferred<ActiveController>): Promise<void> {
+  async #askAll(search: PromiseWithResolvers<ActiveController>): Promise<void> {
     const backoff = new Backoff(this.#ports.random, { msMin: SEARCH_MS_MIN, msMax: SEARCH_MS_MAX });
     let warnsAtMs = this.#searchStartMs + LONG_SEARCH_MS;
     while (this.#search === search) {

@@ -6,7 +6,6 @@
  */
 import {
   counted,
-  groupBy,
   type KeyValueStore,
   type NodeId,
   RequestError,
@@ -117,7 +116,7 @@ export class QuorumRecovery {
     const { brokerEpoch } = registration;
     if (brokerEpoch === undefined || recoveryIdOf(observer.image) !== recoveryId)
       throw new RequestError('BROKER_NOT_AVAILABLE', 'this broker is not registered with the recovered quorum');
-    const noted = groupBy(this.#notes.logs, ({ topicId, partition }) => topicPartitionKey(topicId, partition));
+    const noted = Map.groupBy(this.#notes.logs, ({ topicId, partition }) => topicPartitionKey(topicId, partition));
     const logs = allUnelected(observer.image).flatMap(({ state: { topicId, partition } }) => {
       const notes = noted.get(topicPartitionKey(topicId, partition)) ?? [];
       const ofMoves = notes.filter(({ doubt }) => doubt !== 'incomplete');

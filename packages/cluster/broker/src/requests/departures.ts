@@ -1,4 +1,4 @@
-import { type Clock, type Deferred, deferred, type NodeId, type Timer, type Timers } from '@moldau/base';
+import type { Clock, NodeId, Timer, Timers } from '@moldau/base';
 
 /** The controller replaces a killed leader within about 100 ms. A longer wait would only delay later responses. */
 const DOUBT_MS_MAX = 500;
@@ -14,7 +14,7 @@ const RECENT_MS = 3000;
 export class Departures {
   readonly #clock: Clock;
   readonly #timers: Timers;
-  readonly #doubts = new Map<NodeId, { readonly ended: Deferred<void>; readonly timer: Timer }>();
+  readonly #doubts = new Map<NodeId, { readonly ended: PromiseWithResolvers<void>; readonly timer: Timer }>();
   readonly #fencedMs = new Map<NodeId, number>();
 
   constructor({ clock, timers }: { readonly clock: Clock; readonly timers: Timers }) {
@@ -26,7 +26,7 @@ export class Departures {
   doubt(brokerId: NodeId): void {
     if (this.#doubts.has(brokerId)) return;
     const timer = this.#timers.after(DOUBT_MS_MAX, () => this.endDoubt(brokerId));
-    this.#doubts.set(brokerId, { ended: deferred(), timer });
+    this.#doubts.set(brokerId, { ended: Promise.withResolvers(), timer });
   }
 
   endDoubt(brokerId: NodeId): void {

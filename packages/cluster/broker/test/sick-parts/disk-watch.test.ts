@@ -1,4 +1,4 @@
-import { type Deferred, deferred, type Logger, type Ports } from '@moldau/base';
+import type { Logger, Ports } from '@moldau/base';
 import { Scheduler, SimRandom } from '@moldau/sim-host';
 import { expect, test, vi } from 'vitest';
 import { DiskWatch } from '../../src/sick-parts/disk-watch.ts';
@@ -8,7 +8,7 @@ const clock = { nowMs: () => 0 };
 
 /** Starts a read at each of 50 ticks, and returns the stall at the end. */
 async function stalledMs(ticksOf: (read: number) => number): Promise<number> {
-  const reads: Deferred<number>[] = Array.from({ length: 50 }, () => deferred());
+  const reads: PromiseWithResolvers<number>[] = Array.from({ length: 50 }, () => Promise.withResolvers());
   const disk = { open: async () => ({ read: (position: number) => reads[position]?.promise }) };
   const watch = new DiskWatch({ disk } as unknown as Ports, { warn: vi.fn() } as unknown as Logger, ['/data']);
   const file = await watch.disk.open('/data/segment', { lane: 'read', mode: 'existing' });
@@ -68,7 +68,7 @@ test('disk watch: a disk that answers during a long roll of the journal does not
 });
 
 test('disk watch: a roll of the journal hangs if it waits for its directory, and no test hides that', async () => {
-  const disk = { syncDirectory: () => deferred().promise, open: vi.fn() };
+  const disk = { syncDirectory: () => Promise.withResolvers().promise, open: vi.fn() };
   const watch = new DiskWatch({ disk, clock } as unknown as Ports, { warn: vi.fn() } as unknown as Logger, ['/data']);
   void watch.disk.syncDirectory('/data/journal');
   for (let passedMs = 0; passedMs < 12_000; passedMs += 100)
@@ -79,13 +79,13 @@ test('disk watch: a roll of the journal hangs if it waits for its directory, and
 
 test('disk watch: the latency is the mean of the recent flushes, or a longer wait', async () => {
   let nowMs = 0;
-  let flushed = deferred<void>();
+  let flushed = Promise.withResolvers<void>();
   const disk = { open: async () => ({ sync: () => flushed.promise }) };
   const watch = new DiskWatch({ disk, clock: { nowMs: () => nowMs } } as unknown as Ports, {} as Logger, ['/data']);
   const file = await watch.disk.open('/data/journal', { lane: 'journal', mode: 'existing' });
   /** Returns the latency just before the end of the flush, and after it. */
   const flush = async (ms: number): Promise<number[]> => {
-    flushed = deferred();
+    flushed = Promise.withResolvers();
     const syncing = file.sync();
     nowMs += ms;
     watch.tick(ONLINE, { elapsedMs: ms, limitMs: 2000, tests: 'none' });
@@ -102,7 +102,7 @@ test('disk watch: the latency is the mean of the recent flushes, or a longer wai
 
 /** A disk whose free space arrives only with `answer`. `pass` returns the stall at its end. */
 function withHangingSpace(writeDurably: () => Promise<void>) {
-  const answer = deferred<void>();
+  const answer = Promise.withResolvers<void>();
   const done = () => Promise.resolve();
   const file = { path: '/data/file', writeDurably, read: done, close: done };
   const disk = { space: () => answer.promise, open: async () => file, removeFile: done };
@@ -121,7 +121,7 @@ function withHangingSpace(writeDurably: () => Promise<void>) {
 }
 
 test('disk watch: a query of the free space reveals an idle disk that hangs', async () => {
-  const { pass } = withHangingSpace(() => deferred<void>().promise);
+  const { pass } = withHangingSpace(() => Promise.withResolvers<void>().promise);
   expect(await pass(4000)).toBeGreaterThanOrEqual(2000);
 });
 

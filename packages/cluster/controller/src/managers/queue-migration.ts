@@ -1,4 +1,4 @@
-import { groupBy, topicNameProblem } from '@moldau/base';
+import { topicNameProblem } from '@moldau/base';
 import { type ClusterImage, queueRecord, shareGroupConfig, topicConfig } from '@moldau/metadata';
 import { type MetadataRecord, QueueRecord, QueueRules } from '@moldau/proto';
 import { missingConfigs } from './queue-configs.ts';
@@ -15,7 +15,7 @@ export function migratedQueues(image: ClusterImage): MetadataRecord[] {
     .filter(({ type, values }) => type === 'topic' && values.has('queue.groups'))
     .flatMap(({ name: topic }) => topicConfig(image, topic).queues.map((queue) => ({ ...queue, topic })));
   // If several topics list a queue, only its program knows which are copies.
-  const unique = [...groupBy(listed, ({ name }) => name).values()].filter(({ length }) => length === 1).flat();
+  const unique = [...Map.groupBy(listed, ({ name }) => name).values()].filter(({ length }) => length === 1).flat();
   return unique.slice(0, MIGRATED_MAX).flatMap(({ name, topic, topicId }) => {
     const { isOrderedByKey, deadLetterTopic } = shareGroupConfig(image, name);
     if ([name, deadLetterTopic].some((each) => topicNameProblem(each) !== undefined)) return [];

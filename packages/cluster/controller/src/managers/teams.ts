@@ -1,4 +1,4 @@
-import { checkCount, groupBy, RequestError, requiredLevel } from '@moldau/base';
+import { checkCount, RequestError, requiredLevel } from '@moldau/base';
 import {
   allMemberships,
   allowsTeams,
@@ -54,7 +54,7 @@ function checkLimits(memberships: readonly Membership[]): void {
     const message = `A cluster stores at most ${MEMBERSHIPS_MAX} memberships. Remove some, or take teams from OAuth tokens.`;
     throw new RequestError('POLICY_VIOLATION', message);
   }
-  for (const [user, { length }] of groupBy(memberships, (each) => each.user)) {
+  for (const [user, { length }] of Map.groupBy(memberships, (each) => each.user)) {
     if (length <= TEAMS_PER_USER_MAX) continue;
     const message = `A user is in at most ${TEAMS_PER_USER_MAX} stored teams. Remove ${user} from some.`;
     throw new RequestError('POLICY_VIOLATION', message);

@@ -1,5 +1,5 @@
 /** What ends with a password or with its user, in the same batch. So the next user of that name inherits nothing. */
-import { groupBy, userPrincipal } from '@moldau/base';
+import { userPrincipal } from '@moldau/base';
 import { aclKey, type ClusterImage, placeholderFor } from '@moldau/metadata';
 import type { Acl, MetadataRecord } from '@moldau/proto';
 import { checkAclChange } from './acls.ts';
@@ -42,7 +42,7 @@ function grantRemovals({ acls }: ClusterImage, { deleted, needsPlaceholders }: R
   const all = [...acls.values()];
   const grants = all.filter(isRevoked);
   checkAclChange(grants, 'Delete the ACLs of these users first.');
-  const byResource = needsPlaceholders ? [...groupBy(all, (acl) => aclKey(placeholderFor(acl))).values()] : [];
+  const byResource = needsPlaceholders ? [...Map.groupBy(all, (acl) => aclKey(placeholderFor(acl))).values()] : [];
   const last = byResource.flatMap((same) => (same.every(isRevoked) ? same.slice(0, 1) : []));
   return [
     ...grants.map((value): MetadataRecord => ({ record: { kind: 'removeAcl', value } })),

@@ -5,7 +5,6 @@
 import {
   counted,
   getOrCreate,
-  groupBy,
   type NodeId,
   type Ports,
   present,
@@ -92,7 +91,7 @@ export class LogElections {
   }
 
   get problems(): ClusterProblem[] {
-    const byReason = groupBy(this.list(), ({ reason }) => reason);
+    const byReason = Map.groupBy(this.list(), ({ reason }) => reason);
     byReason.delete('');
     return [...byReason].slice(0, PROBLEMS_MAX).map(([cause, partitions]) => {
       const topics = new AffectedTopics();

@@ -1,4 +1,3 @@
-import { groupBy } from '@moldau/base';
 import { type ClusterImage, countDomains, isActive } from '@moldau/metadata';
 import type { Obstacle } from './repair-words.ts';
 
@@ -11,7 +10,7 @@ export function brakeOf(image: ClusterImage): Obstacle | undefined {
   if (image.isRestoring) return 'restoring';
   const brokers = [...image.brokers.values()];
   // A zone of one machine is that machine's failure. `Targets` still keeps the number of zones of each partition.
-  for (const [rack, members] of groupBy(brokers, (each) => each.rack))
+  for (const [rack, members] of Map.groupBy(brokers, (each) => each.rack))
     if (rack !== '' && countDomains(members) > 1 && !members.some(isActive)) return 'zone-away';
   const awayCount = countDomains(brokers.filter((each) => !isActive(each)));
   return awayCount > Math.max(1, countDomains(brokers) / 3) ? 'many-away' : undefined;

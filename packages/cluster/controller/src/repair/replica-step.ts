@@ -2,7 +2,7 @@
  * One step of everything that the controller moves by itself. It depends only on its input, and the marks of the replicas
  * tell which moves are its own. So another controller continues where this one ended.
  */
-import { groupBy, NO_ERROR, type NodeId, present } from '@moldau/base';
+import { NO_ERROR, type NodeId, present } from '@moldau/base';
 import { aboutBroker, markedIncarnationId, type PartitionState, problemOf } from '@moldau/metadata';
 import type { ClusterProblem, MetadataRecord } from '@moldau/proto';
 import type { DecisionContext } from '../managers/decision.ts';
@@ -63,7 +63,7 @@ function batchesOf(plan: RepairPlan, context: DecisionContext): ReplicaStep['bat
     return markedIncarnationId(failed ?? { reason: task.reason, replacedId }, context.random);
   };
   const own = { ...context, incarnationIdOf, keepsUnregistered: true };
-  return [...groupBy([...moves.values()], ({ cause }) => cause)]
+  return [...Map.groupBy([...moves.values()], ({ cause }) => cause)]
     .map(([cause, alike]) => {
       const reassignments = alike.map(({ state, brokerIds }) => ({
         topic: facts.topicOf(state),

@@ -1,5 +1,5 @@
 /** Keeps the groups of a broker within its budget, see `runtime/budget.ts`. */
-import { counted, SINK_OFFSET_PREFIX, STREAMS_OFFSET_PREFIX } from '@moldau/base';
+import { counted, DAY_MS, SINK_OFFSET_PREFIX, STREAMS_OFFSET_PREFIX } from '@moldau/base';
 import type { ClusterImage } from '@moldau/metadata';
 import { topicOfResentGroup } from '@moldau/records';
 import { BUDGET_SHARE, longestIdle } from '../runtime/budget.ts';
@@ -12,7 +12,6 @@ import type { OffsetEntry } from './records.ts';
 const OFFSET_BYTES = 400;
 /** V8 stores a text in up to two bytes for each UTF-16 unit. */
 const CHARACTER_BYTES = 2;
-const DAY_MS = 86_400_000;
 const CHANGELOG_SUFFIX = '-changelog';
 
 /** Deletes the longest idle groups while the broker has too many groups, or too many bytes of offsets. */

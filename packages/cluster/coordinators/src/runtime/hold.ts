@@ -1,11 +1,11 @@
-import { type Deferred, deferred, type Ports, type Timer } from '@moldau/base';
+import type { Ports, Timer } from '@moldau/base';
 
 /** Makes requests wait for a restore point. It ends by itself when the first has waited too long, which fails the point. */
 export class Hold {
   /** The requests that have waited, and the sum of their times. */
   readonly waited: { count: number; ms: number } = { count: 0, ms: 0 };
   readonly #ports: Pick<Ports, 'clock' | 'timers'>;
-  #current: { readonly waitMsMax: number; readonly ended: Deferred<void>; expiry?: Timer } | undefined;
+  #current: { readonly waitMsMax: number; readonly ended: PromiseWithResolvers<void>; expiry?: Timer } | undefined;
 
   constructor(ports: Pick<Ports, 'clock' | 'timers'>) {
     this.#ports = ports;
@@ -16,7 +16,7 @@ export class Hold {
   }
 
   begin(waitMsMax: number): void {
-    this.#current ??= { waitMsMax, ended: deferred() };
+    this.#current ??= { waitMsMax, ended: Promise.withResolvers() };
   }
 
   /** Requests continue in the order of their arrival. */

@@ -5,6 +5,7 @@ import {
   type DirectoryId,
   DiskError,
   type DiskLock,
+  HOUR_MS,
   type MetricSample,
   type NodeId,
   type PartitionId,
@@ -51,7 +52,6 @@ const LOG_NUMBER_END = 2 ** 32 - 1;
  * How often unneeded batches in the journal and in the shared file of small logs are deleted. A checkpoint runs at
  * least this often too.
  */
-const HOUR_MS = 60 * 60 * 1000;
 
 const COPIED_ANEW = 'the replica is being copied anew from its leader; move it when it is in sync again';
 

@@ -1,4 +1,4 @@
-import { DiskError, deferred, isMissing, present, topicPartitionKey } from '@moldau/base';
+import { DiskError, isMissing, present, topicPartitionKey } from '@moldau/base';
 import type { LogNumber } from '../journal/partition-frames.ts';
 import { type Departure, type Freeze, MoveError } from '../move/departure.ts';
 import { FileCopy, MOVING_NAME } from '../move/file-copy.ts';
@@ -180,7 +180,7 @@ export class RunningMove implements LogMove {
     let transfer: Promise<void> | undefined;
     await checkpoints.withoutCheckpoint(async () => {
       if (this.#obstacle() !== undefined) return;
-      const ended = deferred<void>();
+      const ended = Promise.withResolvers<void>();
       const freeze: Freeze = { frames: [], isHeld: false, ended: ended.promise };
       const isFrozen = this.log.freeze(freeze);
       const restBytesMax = 2 * REST_BYTES_MAX + this.log.unwrittenBytes;
@@ -188,7 +188,7 @@ export class RunningMove implements LogMove {
         await checkpoints.runLocked();
         if (!isFrozen || this.#copy.leftBytes > restBytesMax) return;
         transfer = this.#orFail(() => this.#transfer(freeze));
-        const late = deferred<void>();
+        const late = Promise.withResolvers<void>();
         const timer = core.ports.timers.after(FREEZE_MS_MAX, () => {
           if (this.#stage !== 'marked') return;
           this.cancel(`the last step of the move took more than ${FREEZE_MS_MAX} ms: a disk is too slow`);

@@ -1,4 +1,4 @@
-import { bytesText, DiskError, deferred, isMissing, type Offset } from '@moldau/base';
+import { bytesText, DiskError, isMissing, type Offset } from '@moldau/base';
 import { batchEndOffset, splitBatches } from '@moldau/records';
 import { CompactedSegment } from '../compaction/compacted-segment.ts';
 import type { HostedLog } from '../partition/hosted-log.ts';
@@ -57,7 +57,7 @@ export class LogRefill {
   readonly #target: RefillTarget;
   readonly #source: RefillSource;
   readonly #rate: WorkRate;
-  readonly #cancelled = deferred<undefined>();
+  readonly #cancelled = Promise.withResolvers<undefined>();
   #epochs = new EarlierEpochs();
   /** The new segments that this refill has written and not added to the log yet. */
   #written: CompactedSegment[] = [];

@@ -2,7 +2,7 @@
  * The ACLs of a cluster, immutable and indexed. A check looks up the name, the wildcard and each length of prefix that
  * is in use, for each principal of the client. A change copies only the shards that it touches.
  */
-import { assert, groupBy, hostKey } from '@moldau/base';
+import { assert, hostKey } from '@moldau/base';
 import type { Acl, AclResourceType } from '@moldau/proto';
 import { ShardedMap, type ShardedMapEdit } from '../sharded-map.ts';
 import { ACL_TEXT_LENGTH_MAX, ACL_WILDCARD } from './acl.ts';
@@ -66,7 +66,7 @@ export class AclSet {
 
   /** Returns the ACLs of all principals that match a resource. The first call visits all ACLs. */
   matching(resourceType: AclResourceType, name: string): Acl[] {
-    this.#byPattern ??= groupBy(this.values(), patternKey);
+    this.#byPattern ??= Map.groupBy(this.values(), patternKey);
     return this.patternsOf(resourceType, name).flatMap((pattern) => this.#byPattern?.get(patternKey(pattern)) ?? []);
   }
 

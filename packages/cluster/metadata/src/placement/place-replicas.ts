@@ -8,7 +8,7 @@
  * hosts. Neither is required: three brokers on one host still get three replicas. But a unit never gets two.
  * The first replicas go to the zones that the topic prefers for its leaders, one to each.
  */
-import { assert, getOrCreate, groupBy, type NodeId, present, type Random, randomFraction } from '@moldau/base';
+import { assert, getOrCreate, type NodeId, present, type Random, randomFraction } from '@moldau/base';
 import { countDomains, type DomainMember, failureDomain } from '../failure-domains.ts';
 import { Successors } from './successors.ts';
 
@@ -216,8 +216,8 @@ export function countReplica(seat: Seat, index: number): void {
  */
 function alternateRacks(brokers: readonly PlacementBroker[]): PlacementBroker[] {
   const sorted = [...brokers].sort((left, right) => left.brokerId - right.brokerId);
-  const racks = [...groupBy(sorted, ({ rack }) => rack)].sort(([left], [right]) => (left < right ? -1 : 1));
-  return interleave(racks.map(([, members]) => interleave([...groupBy(members, failureDomain).values()])));
+  const racks = [...Map.groupBy(sorted, ({ rack }) => rack)].sort(([left], [right]) => (left < right ? -1 : 1));
+  return interleave(racks.map(([, members]) => interleave([...Map.groupBy(members, failureDomain).values()])));
 }
 
 /** Returns the first broker of each group, then the second of each, and so on. */

@@ -1,5 +1,5 @@
 /** Finds brokers that the cluster counts as further apart than they are. */
-import { getOrCreate, groupBy, type NodeId } from '@moldau/base';
+import { getOrCreate, type NodeId } from '@moldau/base';
 import {
   AffectedTopics,
   type BrokerState,
@@ -24,7 +24,7 @@ export function sharedHostProblems(
     if (!subject.includesTopic(name)) continue;
     for (const state of partitions) {
       if (!subject.includesPartition(state.partition)) continue;
-      for (const [host, replicas] of groupBy(targetReplicas(state), ({ brokerId }) => hostOf.get(brokerId))) {
+      for (const [host, replicas] of Map.groupBy(targetReplicas(state), ({ brokerId }) => hostOf.get(brokerId))) {
         if (host === undefined || replicas.length === 1) continue;
         const onHost = getOrCreate(found, host, () => ({ brokerIds: new Set<NodeId>(), topics: new AffectedTopics() }));
         for (const { brokerId } of replicas) onHost.brokerIds.add(brokerId);
@@ -45,7 +45,7 @@ export function sharedHostProblems(
 
 /** Returns the hosts of those brokers that share theirs with another failure domain. */
 function sharedHosts({ brokers }: ClusterImage): ReadonlyMap<NodeId, string> {
-  const byHost = groupBy(brokers.values(), ({ host }) => host);
+  const byHost = Map.groupBy(brokers.values(), ({ host }) => host);
   byHost.delete('');
   const sharing = [...byHost.values()].filter((onHost) => countDomains(onHost) > 1).flat();
   return new Map(sharing.map(({ brokerId, host }) => [brokerId, host]));
@@ -53,7 +53,7 @@ function sharedHosts({ brokers }: ClusterImage): ReadonlyMap<NodeId, string> {
 
 /** The controller rejects a shard in another rack than a running one. Shards that start together pass that check. */
 export function splitUnitProblems({ brokers }: ClusterImage): ClusterProblem[] {
-  const running = groupBy(brokers.values(), ({ fenced, unit }) => (fenced ? undefined : unit));
+  const running = Map.groupBy(brokers.values(), ({ fenced, unit }) => (fenced ? undefined : unit));
   running.delete(undefined);
   const rackText = ({ brokerId, rack }: BrokerState): string => `broker ${brokerId} has broker.rack "${rack}"`;
   return [...running]

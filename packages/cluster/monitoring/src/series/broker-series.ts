@@ -6,8 +6,6 @@
 
 import {
   counter,
-  type Deferred,
-  deferred,
   encodeCells,
   gauge,
   type Logger,
@@ -72,7 +70,7 @@ export class BrokerSeries implements SeriesView {
   #queues: readonly QueuePartition[] = [];
   #latest: Promise<OwnSample> | undefined;
   /** Resolves when the next sample is begun. */
-  #begun: Deferred<void> = deferred();
+  #begun: PromiseWithResolvers<void> = Promise.withResolvers();
   #dueMs = 0;
   #timer: Timer | undefined;
   #copying: Promise<void> | undefined;
@@ -222,7 +220,7 @@ export class BrokerSeries implements SeriesView {
   #offer(sample: Promise<OwnSample> | undefined): void {
     this.#latest = sample;
     this.#begun.resolve();
-    this.#begun = deferred();
+    this.#begun = Promise.withResolvers();
   }
 
   async #sum(end: StepEnd, own: Promise<OwnSample>): Promise<void> {

@@ -1,4 +1,3 @@
-import { deferred } from '@moldau/base';
 import { Timeline } from '@moldau/metadata';
 import { type ReadEventsRequest, TimelineService, type WriteEventsRequest } from '@moldau/proto';
 import { expect, test } from 'vitest';
@@ -16,7 +15,7 @@ test('timeline sync: a new active controller gets only the events that it lacks'
       controller.derive(index === 1 ? { ...happening, cause: '' } : happening, { id: `m${index}`, timeMs: 1 });
   }
   expect(controller.read(undefined).hasMore).toBe(true);
-  const sent = deferred<string[]>();
+  const sent = Promise.withResolvers<string[]>();
   const call = async (method: unknown, { after, copies }: ReadEventsRequest & WriteEventsRequest) => {
     if (method === TimelineService.readEvents) return controller.read(after);
     sent.resolve(copies?.events.map(({ event }) => event?.id ?? '') ?? []);

@@ -1,4 +1,4 @@
-import { deferred, type ErrorCode, type Offset, RequestError } from '@moldau/base';
+import { type ErrorCode, type Offset, RequestError } from '@moldau/base';
 import { Shard, type ShardPartition } from '@moldau/coordinators';
 import { type ManifestItem, ManifestResult, type ManifestsResponse, type StorageSummary } from '@moldau/proto';
 import { type CoordinatorContext, chosenSecretId, WRITE_TIMEOUT_MS } from './coordinator-context.ts';
@@ -87,7 +87,7 @@ export class CoordinatorShard extends Shard<StorageRecord> {
       { summary: { ...this.state.summary, ...change, digest: this.state.digestAfter(changes) } },
     ];
     const end = this.log.endOffset + records.length;
-    const { promise, resolve, reject } = deferred<Offset>();
+    const { promise, resolve, reject } = Promise.withResolvers<Offset>();
     const respond = (error?: ErrorCode): void => {
       this.#unanswered.delete(respond);
       if (error === undefined) resolve(end);

@@ -1,9 +1,9 @@
 import type { TierLimits } from '@moldau/base';
+import { HOUR_MS } from '@moldau/base';
 
 export type { TierLimits };
 
 const MIB = 1024 * 1024;
-const HOUR_MS = 3_600_000;
 
 export const TIER_LIMITS_DEFAULT: TierLimits = {
   roundMs: 60_000,

@@ -1,4 +1,4 @@
-import { deferred, present, RequestError, randomInteger, sleep, storageSecret } from '@moldau/base';
+import { present, RequestError, randomInteger, sleep, storageSecret } from '@moldau/base';
 import { TIER_STATE_TOPIC } from '@moldau/metadata';
 import { ControllerService } from '@moldau/proto';
 import { SimRandom } from '@moldau/sim-host';
@@ -289,7 +289,7 @@ describe('reloading the state', () => {
   test('a storage coordinator that was replaced during a save neither names its cluster manifest nor deletes another', async () => {
     const world = await CoordinatorWorld.opened();
     await world.upload(10);
-    const released = deferred<void>();
+    const released = Promise.withResolvers<void>();
     let isHeld = false;
     world.controller.intercept(ControllerService.confirmKeeper, async ({ leaderEpoch }, handle) => {
       isHeld = true;

@@ -1,14 +1,4 @@
-import {
-  Backoff,
-  type Deferred,
-  type Denial,
-  deferred,
-  type ErrorCode,
-  Fifo,
-  type Offset,
-  RequestError,
-  sleep,
-} from '@moldau/base';
+import { Backoff, type Denial, type ErrorCode, Fifo, type Offset, RequestError, sleep } from '@moldau/base';
 import type { StoredRecords } from '@moldau/coordinators';
 import type { ShareEpochStart } from '@moldau/proto';
 import type { PartitionLeader } from '../broker-view.ts';
@@ -71,7 +61,7 @@ export class StateWriter {
   /** End of the log at the first request. Records that arrive while the state is opened are new to the group. */
   readonly #firstEnd: Offset;
   /** The result for which requests wait while the state is being opened, and their deadline. */
-  #opening: (Deferred<Denial | undefined> & { readonly deadlineMs: number }) | undefined;
+  #opening: (PromiseWithResolvers<Denial | undefined> & { readonly deadlineMs: number }) | undefined;
   readonly #responses = new Fifo<WaitingResponse>();
   #stateEpoch = 0;
   #sequence = 0;
@@ -135,7 +125,7 @@ export class StateWriter {
 
   /** Resolves when {@link open}, which must be under way, succeeds. If that takes too long, it resolves with the reason. */
   awaitOpened(): Promise<Denial | undefined> {
-    this.#opening ??= { ...deferred(), deadlineMs: this.#context.broker.clock.nowMs() + OPENING_MS_MAX };
+    this.#opening ??= { ...Promise.withResolvers(), deadlineMs: this.#context.broker.clock.nowMs() + OPENING_MS_MAX };
     return this.#opening.promise;
   }
 

@@ -1,4 +1,3 @@
-import { deferred } from '@moldau/base';
 import { DiskReads, recordsOf, ShareMember, ShareWorld } from '@moldau/broker/test-support';
 import { AlterJobRequest, ApiService, ListJobsRequest, MirrorApiService, ShareApiService } from '@moldau/proto';
 import { expect, onTestFinished, test, vi } from 'vitest';
@@ -28,7 +27,7 @@ class DeletingWorld extends ShareWorld {
 
   /** Deletes records while the first read of a request waits for its turn at the disk. */
   async overtake<T>(beforeOffset: number, request: () => T): Promise<{ readonly sent: T }> {
-    const deleted = deferred<undefined>();
+    const deleted = Promise.withResolvers<undefined>();
     const spy = vi.spyOn(DiskReads.prototype, 'run').mockImplementationOnce(async (read) => {
       await deleted.promise;
       return await read();

@@ -1,6 +1,6 @@
 import { type ChildProcess, fork } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
-import { type Deferred, deferred, type Ports, RequestError, unreachable, withTimeout } from '@moldau/base';
+import { type Ports, RequestError, unreachable, withTimeout } from '@moldau/base';
 import { PLATFORM } from '@moldau/host/platform';
 import { SERVER_ENTRY_FILE } from '../entry-file.ts';
 import type { StopReason } from '../stop-request.ts';
@@ -33,7 +33,7 @@ export class ShardProcess {
   readonly #ports: ProcessPorts;
   readonly #child: ChildProcess;
   readonly #index: number;
-  readonly #requests = new Map<number, Deferred<ShardResponse>>();
+  readonly #requests = new Map<number, PromiseWithResolvers<ShardResponse>>();
   #nextRequestId = 0;
   #status: ShardStatus | undefined;
   #statusAtMs = 0;
@@ -95,7 +95,7 @@ export class ShardProcess {
     if (this.#status === undefined) throw this.#unavailable('is starting');
     if (this.#requests.size >= REQUESTS_MAX) throw this.#unavailable('does not answer');
     const id = this.#nextRequestId++;
-    const response = deferred<ShardResponse>();
+    const response = Promise.withResolvers<ShardResponse>();
     this.#requests.set(id, response);
     this.#send({ kind: 'request', id, request });
     const late = (): Error => this.#unavailable(`did not answer within ${timeoutMs} ms`);

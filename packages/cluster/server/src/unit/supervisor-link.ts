@@ -1,4 +1,4 @@
-import { deferred, type NodeId, present, RequestError, unreachable } from '@moldau/base';
+import { type NodeId, present, RequestError, unreachable } from '@moldau/base';
 import { metricFamilies } from '@moldau/host';
 import type { AdminServer, AdminSubject } from '../admin/admin-server.ts';
 import type { NodeInfo } from '../node-file.ts';
@@ -18,8 +18,8 @@ interface ShardSubject extends AdminSubject {
 
 /** The end of the channel to the supervisor that a shard has. It takes the place of the shard's admin port. */
 export class SupervisorLink {
-  readonly #start = deferred<ShardStart>();
-  readonly #stop = deferred<StopReason>();
+  readonly #start = Promise.withResolvers<ShardStart>();
+  readonly #stop = Promise.withResolvers<StopReason>();
   readonly start: Promise<ShardStart> = this.#start.promise;
   readonly stopRequested: Promise<StopReason> = this.#stop.promise;
   /** For `node.json`. They are noted at the start, because an orphan gets another parent. */

@@ -1,6 +1,6 @@
 import path from 'node:path';
 import { Worker } from 'node:worker_threads';
-import { deferred, isError, Semaphore } from '@moldau/base';
+import { isError, Semaphore } from '@moldau/base';
 import { SERVER_ENTRY_FILE } from '../entry-file.ts';
 import { NO_FIELD, PROGRESS, type Turn, type TurnResult } from './turn.ts';
 
@@ -51,7 +51,7 @@ export class ValidationThread {
     if (this.#isClosed) return stoppingTurnEnd();
     this.#started ??= this.#start();
     const { worker, progress } = this.#started;
-    const ended = deferred<TurnResult | Error | 'timeout'>();
+    const ended = Promise.withResolvers<TurnResult | Error | 'timeout'>();
     this.#onEnd = ended.resolve;
     const watchdog = this.#watch(progress, () => ended.resolve('timeout'));
     worker.postMessage(turn);

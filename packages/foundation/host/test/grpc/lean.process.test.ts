@@ -4,7 +4,6 @@ import { type AddressInfo, connect, createServer, type Server, type Socket } fro
 import { buffer } from 'node:stream/consumers';
 import { Server as GrpcJsServer, ServerCredentials, type ServerDuplexStream } from '@grpc/grpc-js';
 import {
-  deferred,
   type Logger,
   parseAddress,
   type Rpc,
@@ -114,7 +113,7 @@ function open(address: string, method = ECHO) {
   const channel = new GrpcRpc(systemClock, logger).connect(address, { purpose: 'test', clientId: 'me', isLean: true });
   onTestFinished(() => channel.close());
   const heard: Buffer[] = [];
-  const closed = deferred<RpcCloseReason>();
+  const closed = Promise.withResolvers<RpcCloseReason>();
   const stream: RpcStream<Uint8Array> = channel.open(method, {
     onMessage: (message) => heard.push(Buffer.from(message)),
     onReady: () => undefined,
@@ -251,7 +250,7 @@ test('lean connections: the receiver refills both windows', async () => {
 
 test('lean connections: a peer that stays silent is given up, and one that answers pings is kept', async () => {
   vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] });
-  const accepted = deferred<Socket>();
+  const accepted = Promise.withResolvers<Socket>();
   const silent = createServer((socket) => {
     socket.on('error', () => undefined).write(SERVER_OPENING);
     socket.on('data', (piece) => piece.includes(ECHO.path) && accepted.resolve(socket));
@@ -271,7 +270,7 @@ test('lean connections: a peer that stays silent is given up, and one that answe
 });
 
 test('lean connections: an unanswered dial ends, and leaves no connection open', async () => {
-  const ended = deferred<void>();
+  const ended = Promise.withResolvers<void>();
   const silent = createServer((socket) =>
     socket
       .on('error', () => undefined)

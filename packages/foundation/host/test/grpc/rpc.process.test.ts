@@ -53,14 +53,6 @@ async function world(): Promise<RpcWorld> {
 
 rpcSuite('gRPC', world);
 
-function deferred<T>(): { readonly promise: Promise<T>; readonly resolve: (value: T) => void } {
-  let resolve: (value: T) => void = () => undefined;
-  const promise = new Promise<T>((settle) => {
-    resolve = settle;
-  });
-  return { promise, resolve };
-}
-
 const text = { encode: utf8Encode, decode: utf8Decode };
 const TALK: StreamMethod<string, string> = { kind: 'stream', path: '/moldau.Toy/Talk', request: text, response: text };
 const ASK: UnaryMethod<string, string> = { kind: 'unary', path: '/moldau.Toy/Ask', request: text, response: text };
@@ -72,8 +64,8 @@ test('grpc: a stream closes at once when the process at the other end is killed'
   const [line] = (await once(server.stdout, 'data')) as [Buffer];
   const address = line.toString().trim();
   const channel = rpc().connect(address, { purpose: 'test', clientId: 'test' });
-  const spoken = deferred<void>();
-  const closed = deferred<RpcCloseReason>();
+  const spoken = Promise.withResolvers<void>();
+  const closed = Promise.withResolvers<RpcCloseReason>();
   channel
     .open(TALK, { onMessage: () => spoken.resolve(), onReady: () => undefined, onClose: closed.resolve })
     .send('hello');
@@ -94,7 +86,7 @@ test('grpc: a stream closes at once when the process at the other end is killed'
 
 test('grpc: channels with different purposes have separate connections', async () => {
   const peers: string[] = [];
-  const both = deferred<void>();
+  const both = Promise.withResolvers<void>();
   const handler = streamHandler(TALK, (_, context) => {
     peers.push(context.peer);
     if (peers.length === 2) both.resolve();
@@ -150,7 +142,7 @@ test('grpc: errors of a connection do not name parts of the transport', async ()
 test('grpc: a listener raises the flow-control windows of streams and connections', async () => {
   const listener = await rpc().listen({ address: '127.0.0.1:0', listener: 'test', handlers: [] });
   const session = connect(`http://${listener.address}`);
-  const raised = deferred<number | undefined>();
+  const raised = Promise.withResolvers<number | undefined>();
   session.on('remoteSettings', (settings) => {
     if (settings.initialWindowSize !== 65_535) raised.resolve(settings.initialWindowSize);
   });
@@ -193,7 +185,7 @@ test('grpc: a broken invariant in a handler ends the process, for calls and stre
     });
     const [line] = (await once(server.stdout, 'data')) as [Buffer];
     const channel = rpc().connect(line.toString().trim(), { purpose: 'test', clientId: 'test' });
-    const closed = deferred<RpcCloseReason>();
+    const closed = Promise.withResolvers<RpcCloseReason>();
     const exited = once(server, 'exit');
     if (kind === 'call') {
       await expect(channel.call(ASK, 'a', { timeoutMs: 10_000 })).rejects.toMatchObject({ code: 'broken' });
@@ -248,7 +240,7 @@ test('grpc: an unanswered dial is repeated, and leaves no connection open', asyn
   const address = `127.0.0.1:${(gate.address() as AddressInfo).port}`;
   // The limit also applies to the second dial, which must succeed on a busy machine.
   const channel = new GrpcChannel(address, { clientId: 'test', dialMsMax: 3_000 });
-  const closed = deferred<RpcCloseReason>();
+  const closed = Promise.withResolvers<RpcCloseReason>();
   channel.open(TALK, { onMessage: () => undefined, onReady: () => undefined, onClose: closed.resolve }).send('a');
   const asked = channel.call(ASK, 'a', { timeoutMs: 60_000 });
   const reason = { code: 'broken', message: `${address}: it does not answer`, isUnconnected: true };

@@ -1,8 +1,7 @@
+import { DAY_MS } from '@moldau/base';
 import { type ConfigDefinition, long } from './config-definition.ts';
 
 export const BACKUP = 'backup.enable';
-
-const DAY_MS = 86_400_000;
 
 /** When the cluster makes restore points, and how long it keeps them. */
 export const BACKUP_CONFIGS: readonly ConfigDefinition[] = [

@@ -1,6 +1,5 @@
+import { DAY_MS } from '@moldau/base';
 import { type ConfigDefinition, type ConfigScope, type ConfigType, int, long } from './config-definition.ts';
-
-const DAY_MS = 86_400_000;
 
 function queueConfig(
   scope: ConfigScope,

@@ -1,3 +1,4 @@
+import { HOUR_MS } from '@moldau/base';
 import { BACKUP_ORDER_CONFIG, UNDELETE_CONFIG } from './backup-configs.ts';
 import { type ConfigDefinition, INT64_MAX, int, long } from './config-definition.ts';
 import { PREFERRED_ZONES_CONFIG } from './leader-zone-configs.ts';
@@ -14,7 +15,6 @@ import { TIERING_CONFIGS } from './tiering-configs.ts';
 import { VALIDATION_CONFIGS } from './validation-configs.ts';
 
 const MIB = 1024 * 1024;
-const HOUR_MS = 60 * 60 * 1000;
 const WEEK_MS = 7 * 24 * HOUR_MS;
 
 const TOPIC_AND_CLUSTER = ['topic', 'cluster'] as const;

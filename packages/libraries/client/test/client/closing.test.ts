@@ -1,6 +1,6 @@
 import { once } from 'node:events';
 import { type AddressInfo, connect, createServer, type Socket } from 'node:net';
-import { deferred, type Logger, present } from '@moldau/base';
+import { type Logger, present } from '@moldau/base';
 import { startCluster } from '@moldau/testing';
 import { afterAll, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { type Client, type CloseOptions, createClient, defineQueue, string } from '../../src/index.ts';
@@ -85,8 +85,8 @@ async function relayToLeader(client: Client, topic: string): Promise<() => void>
 
 /** Holds a handler until a close has begun. */
 class Gate {
-  readonly #reached = deferred<void>();
-  readonly #opened = deferred<void>();
+  readonly #reached = Promise.withResolvers<void>();
+  readonly #opened = Promise.withResolvers<void>();
 
   async pass(): Promise<void> {
     this.#reached.resolve();
@@ -162,7 +162,7 @@ describe.each(['gRPC', 'Kafka'] as const)('closing over %s', { timeout: 30_000 }
 
   test('at the limit, the record of a handler is neither committed nor a dead letter', async () => {
     const { client, warnings, topic, out, member } = await prepare(protocol, ['a', 'b']);
-    const [gate, late] = [new Gate(), deferred<void>()];
+    const [gate, late] = [new Gate(), Promise.withResolvers<void>()];
     const handler = async ({ value }: { readonly value: string | null }): Promise<void> => {
       if (value === 'a') return;
       await gate.pass();
@@ -229,7 +229,7 @@ describe.each(['gRPC', 'Kafka'] as const)('closing over %s', { timeout: 30_000 }
 
     test.each(['throws', 'is late'])('a body that %s is not committed', async (how) => {
       const { warnings, topic, consumer, close, gate } = await prepareLoop();
-      const [late, isLate] = [deferred<void>(), how === 'is late'];
+      const [late, isLate] = [Promise.withResolvers<void>(), how === 'is late'];
       const loop = loopOver(consumer, async ({ value }) => {
         if (value === 'a') return;
         await gate.pass();
@@ -329,7 +329,7 @@ describe.each(['gRPC', 'Kafka'] as const)('closing over %s', { timeout: 30_000 }
     const { client, topic, sharer } = await prepare(protocol, values);
     const jobs: string[] = [];
     for (let turns = 0; turns < 4; turns++) {
-      const first = deferred<void>();
+      const first = Promise.withResolvers<void>();
       await using _ = client.worker(topic, { ...sharer, concurrency: 3 }, ({ value, attempt }) => {
         jobs.push(`${value} ${attempt}`);
         first.resolve();
@@ -352,7 +352,7 @@ test('closing: a job of an ordered queue outlasts more shutdowns than its group 
     const worker = client.worker(declared, { concurrency: 2 }, async ({ value, attempt }) => {
       jobs.push(`${value} ${attempt}`);
       await gate.pass();
-      await deferred().promise;
+      await Promise.withResolvers().promise;
     });
     await gate.openDuring(() => worker.close({ timeoutMs: 0 }));
   }
@@ -364,7 +364,7 @@ test('closing: a job of an ordered queue outlasts more shutdowns than its group 
 
 test('closing: a library that does not stop is reported, and a bad limit is refused', async () => {
   const { client, warnings } = await prepare('gRPC', []);
-  client.beforeClose(() => deferred<void>().promise);
+  client.beforeClose(() => Promise.withResolvers<void>().promise);
   expect(() => client.close({ timeoutMs: -1 })).toThrow('timeoutMs of client.close must be from 0');
   await client.close({ timeoutMs: 10 });
   expect(warnings).toEqual(['client.close_timed_out']);

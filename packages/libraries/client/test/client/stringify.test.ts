@@ -1,5 +1,4 @@
 import { deepStrictEqual } from 'node:assert';
-import { deferred } from '@moldau/base';
 import { type Cluster, startCluster } from '@moldau/testing';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { createClient, defineQueue, int64, string } from '../../src/index.ts';
@@ -38,7 +37,7 @@ test.for(['grpc', 'kafka'])('JSON.stringify: takes records and the results of ca
 
 test('JSON.stringify: takes the report of a record that has reached no batch', async () => {
   await using client = cluster.client();
-  const report = deferred<unknown>();
+  const report = Promise.withResolvers<unknown>();
   const producer = client.producer({ topicTimeoutMs: 50, onDelivery: report.resolve });
   await expect(producer.send('missing', { value: null })).rejects.toThrow();
   expect(asJson(await report.promise)).toMatchObject({ topic: 'missing', baseOffset: '-1' });
@@ -50,7 +49,7 @@ test('JSON.stringify: takes a job that is sent, listed or running', async () => 
   const job = { id: 'a', offset: '0' };
   expect(asJson(await client.queue(mails).send('hello', { id: 'a' }))).toMatchObject(job);
   expect(asJson(await client.queue(mails).jobs())).toMatchObject({ jobs: [job] });
-  const running = deferred<unknown>();
+  const running = Promise.withResolvers<unknown>();
   client.worker(mails, {}, running.resolve);
   expect(asJson(await running.promise)).toMatchObject({ ...job, value: 'hello', attempt: 1 });
 });

@@ -1,4 +1,4 @@
-import { type Deferred, deferred, present } from '@moldau/base';
+import { present } from '@moldau/base';
 import type { Consumer, CopyHistory, PartitionName, ReceivedShare } from '@moldau/client';
 import { assignGroup } from '../assignment/assign-group.ts';
 import { decodeOrders, encodeUserData, type Orders, taskId } from '../assignment/user-data.ts';
@@ -28,7 +28,7 @@ export class Membership {
   #standbys: ReadonlySet<string> = new Set();
   #isJoining = true;
   /** Set while the loop has not seen the last change. Resolves when it has followed. */
-  #change: Deferred<void> | undefined;
+  #change: PromiseWithResolvers<void> | undefined;
   #isEnded = false;
 
   constructor(
@@ -185,7 +185,7 @@ export class Membership {
   #own(partitions: readonly PartitionName[]): void {
     this.#owned = partitions;
     if (this.#isEnded) return;
-    this.#change ??= deferred();
+    this.#change ??= Promise.withResolvers();
     this.#onChange();
   }
 }

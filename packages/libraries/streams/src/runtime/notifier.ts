@@ -1,4 +1,4 @@
-import { deferred, type Timers } from '@moldau/base';
+import type { Timers } from '@moldau/base';
 
 /** Lets one loop wait for events. A notification is not lost if the loop is busy. */
 export class Notifier {
@@ -22,7 +22,7 @@ export class Notifier {
    * over it, and `consumer.position` is not ahead of the records that this loop has seen.
    */
   wait<T>(timeoutMs: number, look: () => T): Promise<T> {
-    const { promise, resolve, reject } = deferred<T>();
+    const { promise, resolve, reject } = Promise.withResolvers<T>();
     const wake = (): void => {
       this.#wake = undefined;
       timer?.cancel();

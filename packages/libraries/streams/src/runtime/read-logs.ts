@@ -1,4 +1,4 @@
-import { type AbortSignalLike, deferred, present } from '@moldau/base';
+import { type AbortSignalLike, present } from '@moldau/base';
 import {
   type Client,
   type CopyHistory,
@@ -86,8 +86,8 @@ export async function* readLogs<C extends Cursor>(
   const notifier = new Notifier(client.ports.timers);
   const lanes = cursors.map((cursor): Lane<C> => ({ cursor, messages: [], offset: cursor.offset, leaderEpoch: -1 }));
   let bytes = 0;
-  let room = deferred<void>();
-  let advanced = deferred<void>();
+  let room = Promise.withResolvers<void>();
+  let advanced = Promise.withResolvers<void>();
   let failure: { readonly error: unknown } | undefined;
   const collect = async (): Promise<never> => {
     for await (const {
@@ -116,8 +116,8 @@ export async function* readLogs<C extends Cursor>(
     if (failure !== undefined) throw failure.error;
     bytes = 0;
     room.resolve();
-    room = deferred();
-    advanced = deferred();
+    room = Promise.withResolvers();
+    advanced = Promise.withResolvers();
     return lanes.flatMap(({ cursor, messages, offset, leaderEpoch }) =>
       offset > cursor.offset ? [{ cursor, messages: messages.splice(0), offset, leaderEpoch }] : [],
     );

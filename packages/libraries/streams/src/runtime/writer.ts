@@ -1,4 +1,4 @@
-import { type AbortSignalLike, type Deferred, deferred, getOrCreate, present } from '@moldau/base';
+import { type AbortSignalLike, getOrCreate, present } from '@moldau/base';
 import type {
   Consumer,
   DeliveryReport,
@@ -29,7 +29,7 @@ export type Ends = ReadonlyMap<string, ReadonlyMap<number, Written>>;
 interface OpenTransaction {
   readonly transaction: Transaction;
   /** Resolving commits, rejecting aborts. */
-  readonly outcome: Deferred<void>;
+  readonly outcome: PromiseWithResolvers<void>;
   readonly ended: Promise<void>;
 }
 
@@ -149,8 +149,8 @@ export class Writer {
 
   async #begin(): Promise<OpenTransaction> {
     if (this.#open !== undefined) return this.#open;
-    const begun = deferred<Transaction>();
-    const outcome = deferred<void>();
+    const begun = Promise.withResolvers<Transaction>();
+    const outcome = Promise.withResolvers<void>();
     const ended = present(this.#producer, 'a producer').transaction((transaction) => {
       begun.resolve(transaction);
       return outcome.promise;

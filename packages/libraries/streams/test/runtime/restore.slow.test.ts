@@ -1,6 +1,6 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { deferred, present, utf8Encode } from '@moldau/base';
+import { present, utf8Encode } from '@moldau/base';
 import { describe, expect, test, vi } from 'vitest';
 import { applicationProgress, describeApplication, streams, string, topic } from '../../src/index.ts';
 import { openStateDirectory } from '../../src/node/level-databases.ts';
@@ -136,7 +136,7 @@ describe('local state', () => {
 test('restore: waits for an open transaction in its changelog, while other tasks run', async () => {
   const { run, producer, client, totals } = await stage();
   await (await run(counting())).close();
-  const [sent, ending] = [deferred<void>(), deferred<void>()];
+  const [sent, ending] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
   const open = client.producer({ transactionalId: 'zombie' }).transaction(async (transaction) => {
     await transaction.send(CHANGELOG, { key: utf8Encode('a'), value: utf8Encode('never committed'), partition: 0 });
     sent.resolve();

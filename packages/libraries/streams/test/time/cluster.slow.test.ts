@@ -1,4 +1,4 @@
-import { deferred, present, utf8Decode } from '@moldau/base';
+import { present, utf8Decode } from '@moldau/base';
 import { describe, expect, test } from 'vitest';
 import {
   type Application,
@@ -165,7 +165,7 @@ describe('event time on a cluster', () => {
 
   test('a task that is far ahead waits, here for an open transaction in another partition', async () => {
     const on = await stage();
-    const [sent, end] = [deferred<void>(), deferred<void>()];
+    const [sent, end] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
     const transaction = on.client.producer({ transactionalId: 'slow', value: string() }).transaction(async (open) => {
       await open.send('words', { value: 'a', partition: 1, timestamp: BASE_MS });
       sent.resolve();

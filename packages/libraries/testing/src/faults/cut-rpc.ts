@@ -3,7 +3,6 @@
 // the link returns.
 
 import {
-  deferred,
   type Rpc,
   type RpcChannel,
   type RpcCloseReason,
@@ -72,7 +71,7 @@ export function cutRpc(
 }
 
 function unanswered({ timers, stuck }: Link, { timeoutMs, signal }: Parameters<RpcChannel['call']>[2]): Promise<never> {
-  const { promise, reject } = deferred<never>();
+  const { promise, reject } = Promise.withResolvers<never>();
   const end = (reason: RpcCloseReason): void => {
     timer.cancel();
     stuck.delete(end);

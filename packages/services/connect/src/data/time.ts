@@ -1,8 +1,7 @@
+import { DAY_MS } from '@moldau/base';
 import { DataError } from './data-error.ts';
 import { integerOf } from './numbers.ts';
 import { LOGICAL, type Schema, type Value } from './schema.ts';
-
-export const DAY_MS = 86_400_000;
 
 /** The logical types that stand for a time. */
 export type TimeKind = 'date' | 'time' | 'timestamp';

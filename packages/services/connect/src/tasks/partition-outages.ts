@@ -5,7 +5,6 @@
  */
 
 import { MoldauError, type PartitionDescription, type Producer, partitionOfKey } from '@moldau/client';
-import { deferred } from '@moldau/client/parts';
 import type { Attempt } from './attempt.ts';
 import type { OutgoingRecord } from './pipeline.ts';
 
@@ -57,7 +56,7 @@ export class PartitionOutages {
   /** Sends a record. After a rejection for an outage, the sender still has it. */
   send(sender: Pick<Producer, 'send'>, record: OutgoingRecord): Promise<unknown> {
     const placed = this.#placed(record);
-    const { promise, resolve, reject } = deferred<unknown>();
+    const { promise, resolve, reject } = Promise.withResolvers<unknown>();
     this.#pending.set(placed, reject);
     this.#timer ??= setInterval(() => {
       this.#giveUpLate().catch((error: unknown) => {

@@ -1,7 +1,8 @@
 /** The patterns of Java's SimpleDateFormat, in UTC and American English. Reading is strict: it guesses nothing. */
 
+import { DAY_MS } from '@moldau/base';
 import { DataError } from '../data/data-error.ts';
-import { DAY_MS, dateOf } from '../data/time.ts';
+import { dateOf } from '../data/time.ts';
 
 const PATTERN_LENGTH_MAX = 200;
 const MONTHS = 'January February March April May June July August September October November December'.split(' ');

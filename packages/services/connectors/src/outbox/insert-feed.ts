@@ -7,7 +7,7 @@
  */
 
 import { assert } from '@moldau/base';
-import { deferred, type OutboxTable } from '@moldau/client/parts';
+import type { OutboxTable } from '@moldau/client/parts';
 import { type ConfigOf, configOf, RetriableError, type SourceBatch, type SourceContext } from '@moldau/connect';
 import { z } from 'zod';
 import { type DATABASE_FIELDS, serverOf } from '../postgres-cdc/database-fields.ts';
@@ -116,7 +116,7 @@ export class InsertFeed {
 
   async #untilRead(endMs: number): Promise<void> {
     if (this.#hasRead) return;
-    const { promise, resolve } = deferred<void>();
+    const { promise, resolve } = Promise.withResolvers<void>();
     const timer = endMs === Infinity ? undefined : setTimeout(resolve, Math.max(0, endMs - performance.now()));
     this.#wake = resolve;
     await promise;

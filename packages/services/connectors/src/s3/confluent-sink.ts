@@ -1,6 +1,7 @@
 /** The S3 sink under Confluent's name. It is a definition of its own, because many defaults differ from those of `S3Sink`. */
 
 import { hash } from 'node:crypto';
+import { DAY_MS } from '@moldau/base';
 import {
   type ConfigOf,
   type ConfigProblems,
@@ -24,7 +25,6 @@ import { byFields, byPartition, byTime, localClock, type Partitioner, timeInFiel
 import { type ObjectRules, S3Task } from './s3-task.ts';
 import { checkStore, openStore, STORE_FIELDS } from './store-settings.ts';
 
-const DAY_MS = 86_400_000;
 const DAILY = "'year'=YYYY/'month'=MM/'day'=dd";
 const PERIODS = new Map([
   ['DailyPartitioner', { pattern: DAILY, durationMs: DAY_MS }],

@@ -1,8 +1,6 @@
-import { getOrCreate } from '@moldau/base';
+import { DAY_MS, getOrCreate, HOUR_MS } from '@moldau/base';
 import { divideDown } from './times.ts';
 
-const HOUR_MS = 3_600_000;
-const DAY_MS = 24 * HOUR_MS;
 /** No zone sets its clocks back by more. */
 const STEP_BACK_MS_MAX = 3 * HOUR_MS;
 /** Days whose offset a zone remembers. `Intl` takes microseconds for each answer. */

@@ -1,3 +1,4 @@
+import { HOUR_MS } from '@moldau/base';
 import type { CreateTopicRequest, TopicData } from '@moldau/gateway';
 import { useState } from 'preact/hooks';
 import { CLUSTER, send } from '../api/request.ts';
@@ -6,8 +7,6 @@ import { SelectField, TextArea, TextField } from '../parts/fields.tsx';
 import { link } from '../state/address.ts';
 import { navigate } from '../state/navigation.ts';
 import { amountOf, settingsOf, wholeOf } from '../text/form-values.ts';
-
-const HOUR_MS = 3_600_000;
 
 /** The dialog that creates a topic. Empty fields leave the choice to the cluster. */
 export function CreateTopic({ onClose }: { readonly onClose: () => void }) {

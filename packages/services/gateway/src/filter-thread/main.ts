@@ -1,6 +1,6 @@
 /** The thread that runs the filters of one scan at a time. `scan/filter-thread.ts` is its other side. */
 import { parentPort, workerData } from 'node:worker_threads';
-import { type Deferred, deferred, present, unreachable } from '@moldau/base';
+import { present, unreachable } from '@moldau/base';
 import type { FoundSource } from '../decode/schema-finder.ts';
 import { PackFilter } from '../scan/filter/pack-filter.ts';
 import type { FromThread, ToThread } from '../scan/filter/thread-messages.ts';
@@ -9,7 +9,7 @@ import { buffersOf } from '../scan/record-pack.ts';
 const port = present(parentPort, 'the port of a thread');
 const place: Int32Array = workerData;
 let filter: PackFilter | undefined;
-let source: Deferred<FoundSource> | undefined;
+let source: PromiseWithResolvers<FoundSource> | undefined;
 
 function send(message: FromThread, moved: ArrayBuffer[] = []): void {
   port.postMessage(message, moved);
@@ -19,7 +19,7 @@ async function handle(message: ToThread): Promise<void> {
   switch (message.kind) {
     case 'begin':
       filter = new PackFilter(message.settings, place, (name) => {
-        source = deferred();
+        source = Promise.withResolvers();
         send({ kind: 'needs-schema', name });
         return source.promise;
       });

@@ -2,7 +2,6 @@
  * Sends the records of one request in their order, and yields what became of each. It reads on while earlier records
  * are in flight, and while the client does not take the responses yet: most clients read only after they have sent all.
  */
-import { deferred } from '@moldau/base';
 import type { Client, Producer, ProducerRecord, RecordMetadata } from '@moldau/client';
 import { type ErrorBody, errorBody, HttpError, reportFailure } from '@moldau/http';
 import type { Scope } from '../app/route.ts';
@@ -67,7 +66,7 @@ export async function* deliveries<Report>(
 export async function* untilInterrupted<T>(chunks: AsyncIterable<T>, interrupted: AbortSignal): AsyncGenerator<T> {
   const iterator = chunks[Symbol.asyncIterator]();
   for (;;) {
-    const next = deferred<IteratorResult<T>>();
+    const next = Promise.withResolvers<IteratorResult<T>>();
     const stop = (): void =>
       next.reject(new HttpError(503, 'SERVER_STOPPING', 'the server stops: send the records without a response again'));
     if (interrupted.aborted) stop();

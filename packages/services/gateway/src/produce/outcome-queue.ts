@@ -1,5 +1,4 @@
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import { deferred } from '@moldau/base';
 
 /** What one request has in flight. */
 const FLIGHT_BYTES_MAX = 2 * 1024 * 1024;
@@ -13,7 +12,7 @@ export class OutcomeQueue<Outcome> {
   #last: Promise<void> = Promise.resolve();
   #flightBytes = 0;
   #isOver = false;
-  #change = deferred<void>();
+  #change = Promise.withResolvers<void>();
 
   /** Adds the outcome of a record. The promise must not reject. */
   add(outcome: Promise<Outcome>, bytes: number): void {
@@ -55,6 +54,6 @@ export class OutcomeQueue<Outcome> {
 
   #changed(): void {
     this.#change.resolve();
-    this.#change = deferred();
+    this.#change = Promise.withResolvers();
   }
 }

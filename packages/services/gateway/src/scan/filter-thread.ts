@@ -4,7 +4,7 @@
  * records, so that no other thread needs the viewer's login. All scans of a server share one core for that.
  */
 import { Worker } from 'node:worker_threads';
-import { assert, type Deferred, deferred } from '@moldau/base';
+import { assert } from '@moldau/base';
 import { HttpError } from '@moldau/http';
 import type { SchemaFinder } from '../decode/schema-finder.ts';
 import { FILTER_ENTRY_FILE } from '../filter-entry-file.ts';
@@ -20,7 +20,7 @@ const YOUNG_HEAP_MB_MAX = 16;
 
 interface Task {
   readonly chunk: Chunk;
-  readonly done: Deferred<JudgedChunk>;
+  readonly done: PromiseWithResolvers<JudgedChunk>;
 }
 
 /**
@@ -62,7 +62,7 @@ export class FilterThread {
   async judge(chunk: Chunk): Promise<JudgedChunk> {
     if (this.#failure !== undefined) throw this.#failure.reason;
     assert(this.#task === undefined, 'a thread judges one chunk at a time');
-    const task = { chunk, done: deferred<JudgedChunk>() };
+    const task = { chunk, done: Promise.withResolvers<JudgedChunk>() };
     this.#task = task;
     this.#send({ kind: 'judge', pack: chunk.pack, partition: chunk.partition }, buffersOf(chunk.pack));
     let seen = { index: NO_RECORD, checks: 0 };

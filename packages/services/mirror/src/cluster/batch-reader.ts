@@ -10,14 +10,7 @@ import {
   WrappingNumbers,
 } from '@moldau/base';
 import { MoldauError, type PartitionName } from '@moldau/client';
-import {
-  abortable,
-  type ClientParts,
-  type Deferred,
-  deferred,
-  errorFromCall,
-  errorFromWire,
-} from '@moldau/client/parts';
+import { abortable, type ClientParts, errorFromCall, errorFromWire } from '@moldau/client/parts';
 import { ApiService, type DivergingEpoch, type FetchPush, type FetchRequest } from '@moldau/proto';
 import { cleanOffsetAfterRead, type PurgeState } from '@moldau/records';
 
@@ -172,7 +165,7 @@ export class Subscription {
   #cleanOffset: Offset | undefined;
   #purge: PurgeState | undefined;
   #failure: { readonly error: unknown } | undefined;
-  #arrival: Deferred<void> | undefined;
+  #arrival: PromiseWithResolvers<void> | undefined;
 
   constructor(of: Subscription['of'], owner: Owner) {
     this.of = of;
@@ -222,7 +215,7 @@ export class Subscription {
   async #until(holds: () => boolean, signal: AbortSignalLike): Promise<void> {
     while (!holds()) {
       if (this.#failure !== undefined) throw this.#failure.error;
-      this.#arrival = deferred();
+      this.#arrival = Promise.withResolvers();
       await abortable(this.#arrival.promise, signal);
     }
   }

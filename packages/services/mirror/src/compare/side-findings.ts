@@ -1,5 +1,5 @@
 /** What operators are told about two compared sides. */
-import { counted, groupBy } from '@moldau/base';
+import { counted } from '@moldau/base';
 import { someNames } from '../cluster/some-names.ts';
 import { configOf } from '../cluster/topics.ts';
 import type { Finding } from '../history/findings.ts';
@@ -50,5 +50,5 @@ export function byTopic(
   partitions: readonly ComparedPartition[],
   findingOf: (own: readonly ComparedPartition[]) => Finding,
 ): TopicFinding[] {
-  return [...groupBy(partitions, ({ topic }) => topic)].map(([topic, own]) => ({ topic, ...findingOf(own) }));
+  return [...Map.groupBy(partitions, ({ topic }) => topic)].map(([topic, own]) => ({ topic, ...findingOf(own) }));
 }

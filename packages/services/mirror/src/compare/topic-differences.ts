@@ -1,4 +1,3 @@
-import { groupBy } from '@moldau/base';
 import type { MirrorDifference } from '@moldau/proto';
 import { configDefinition } from '@moldau/settings';
 import type { Call, Clusters } from '../cluster/call.ts';
@@ -59,7 +58,7 @@ export async function topicDifferences(
       })),
     ...unmoved(link, originals).flatMap((original) => uncopiedConfigs(original, copies.get(original.name))),
   ];
-  const merged = [...groupBy(found, ({ message }) => message).values()].flatMap((alike) =>
+  const merged = [...Map.groupBy(found, ({ message }) => message).values()].flatMap((alike) =>
     alike.slice(0, 1).map(({ kind, message, remedy }) => ({
       kind,
       message: `${someNames(alike.map(({ topic }) => topic))}: ${message}`,

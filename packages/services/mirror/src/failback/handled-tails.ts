@@ -1,4 +1,4 @@
-import { counted, groupBy } from '@moldau/base';
+import { counted } from '@moldau/base';
 import type { Client } from '@moldau/client';
 import { partitionKey } from '@moldau/client/parts';
 import { type Call, failureOf, mapConcurrently } from '../cluster/call.ts';
@@ -22,7 +22,7 @@ export async function handledTailWarnings(oldSource: Client, tails: readonly Tai
     .listGroups({ ...call, onPartial: failed, onUnverified: failed })
     .catch(failed);
   const groupIds = groups.flatMap(({ groupId, protocolType }) => (protocolType === 'share' ? [] : groupId)).sort();
-  const topics = [...groupBy(tails, ({ at }) => at.topic)];
+  const topics = [...Map.groupBy(tails, ({ at }) => at.topic)];
   const warnings = await mapConcurrently(groupIds, async (groupId) => {
     const offsets = await offsetsOf(oldSource, groupId, call).catch(failed);
     const committed = new Map(offsets.map((each) => [partitionKey(each), Number(each.offset)]));

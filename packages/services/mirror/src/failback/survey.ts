@@ -1,5 +1,5 @@
 /** Finds everything that only the old source has, from a comparison of both whole sides. It is the target here. */
-import { counted, groupBy, type Offset, present } from '@moldau/base';
+import { counted, type Offset, present } from '@moldau/base';
 import { MoldauError } from '@moldau/client';
 import { partitionKey } from '@moldau/client/parts';
 import type { MirrorLink } from '@moldau/proto';
@@ -70,7 +70,7 @@ export async function survey(
     const message = `${partitionKey(open)} could not be compared, so nothing was removed: ${why}. Mend that, and run failback again`;
     throw new MoldauError('POLICY_VIOLATION', message);
   }
-  const byTopic = groupBy(sides.partitions, ({ topic }) => topic);
+  const byTopic = Map.groupBy(sides.partitions, ({ topic }) => topic);
   const listed = sides.source?.topics.filter(({ name }) => names.has(name)) ?? [];
   const promoted = new Map((await withConfigs(clusters.source, listed, call)).map((topic) => [topic.name, topic]));
   const topics = await mapConcurrently(originals, (original) => {

@@ -1,6 +1,5 @@
 /** What operators are told about the history of a copy. */
 
-import { groupBy } from '@moldau/base';
 import type { DoubtfulGap, MirrorDifference, SavedPartition } from '@moldau/proto';
 import type { Call, Clusters } from '../cluster/call.ts';
 import { hasMirrorRepairs, REPAIR_NEEDS_LEVEL } from '../cluster/level.ts';
@@ -100,7 +99,7 @@ export async function reportedGaps(
 /** Returns the saved topics that wait for an operator. */
 export function savedFindings(saved: readonly SavedPartition[]): Finding[] {
   const kept = saved.filter((it) => it.lostOffset >= 0 || !(it.isTemporary || it.isObsolete || it.wholeOffset > 0));
-  return [...groupBy(kept, ({ savedTopic }) => savedTopic)].map(([savedTopic, entries]) => {
+  return [...Map.groupBy(kept, ({ savedTopic }) => savedTopic)].map(([savedTopic, entries]) => {
     const lost = entries
       .filter(({ lostOffset }) => lostOffset >= 0)
       .map((it) => `offsets ${it.lostOffset} to ${it.endOffset - 1} of partition ${it.partition}`);

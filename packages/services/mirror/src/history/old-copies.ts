@@ -1,6 +1,6 @@
 /** What becomes of the saved copy of a partition that is copied anew. All functions throw MoldauError. */
 
-import { groupBy, NO_ERROR } from '@moldau/base';
+import { NO_ERROR } from '@moldau/base';
 import { MoldauError } from '@moldau/client';
 import { errorFromWire, partsOf, unlessError } from '@moldau/client/parts';
 import { ApiService, type SavedPartition } from '@moldau/proto';
@@ -24,7 +24,7 @@ export async function releaseOldCopies(
 ): Promise<void> {
   const { target, name, store } = context;
   const set = savedSet(name, topic);
-  for (const [savedTopicId, entries] of groupBy(store.members(set), (each) => each.savedTopicId)) {
+  for (const [savedTopicId, entries] of Map.groupBy(store.members(set), (each) => each.savedTopicId)) {
     const emptied = entries.filter(({ wholeOffset }) => wholeOffset > 0);
     const found = await mapConcurrently(emptied, async (old) => {
       const subject = { topic, at: partitionOf(topic, old) };

@@ -3,7 +3,7 @@
  * Each step may be repeated, also by two copiers at once. All functions throw MoldauError.
  */
 
-import { groupBy, type Offset, present } from '@moldau/base';
+import { type Offset, present } from '@moldau/base';
 import type { Client } from '@moldau/client';
 import { partsOf } from '@moldau/client/parts';
 import type { SavedPartition } from '@moldau/proto';
@@ -109,7 +109,7 @@ export async function savePartitions(
   const topics = new Map<string, Topic>(ofRepairs.map((each) => [each.topicId, each]));
   await store.refresh(call);
   const earlier = store.members(savedSet(name, topic)).filter(({ savedTopicId }) => topics.has(savedTopicId));
-  const byPartition = groupBy(earlier, ({ partition }) => partition);
+  const byPartition = Map.groupBy(earlier, ({ partition }) => partition);
   const saved = new Map<number, SavedPartition>();
   for (const each of found) {
     const begun = byPartition.get(each.at.partition)?.find((entry) => isSaveOf(entry, each));
@@ -129,7 +129,7 @@ export async function savePartitions(
     for (const entry of added) saved.set(entry.partition, entry);
   }
   const tails = await mapConcurrently(found, (each) => tailOf(target, each, call));
-  for (const [id, own] of groupBy(tails, ({ at }) => saved.get(at.partition)?.savedTopicId ?? '')) {
+  for (const [id, own] of Map.groupBy(tails, ({ at }) => saved.get(at.partition)?.savedTopicId ?? '')) {
     const into = { unfinished: present(topics.get(id), 'the saved topic'), nextName };
     await saveTails(target, { original: { ...topic, point }, tails: own, saved: into, keepsTopics: true }, call);
     const filled = own.filter(({ startOffset, endOffset }) => startOffset < endOffset);

@@ -3,7 +3,7 @@
  * says how far the saving has come. Such a topic is `mirroring` until its failback ends, and `stopped` from then on.
  * A repair saves records of a copy in the same way. Its topics stay `mirroring`, and have the copy as their source.
  */
-import { concatBytes, groupBy, type ProducerId, present } from '@moldau/base';
+import { concatBytes, type ProducerId, present } from '@moldau/base';
 import { type Client, MoldauError } from '@moldau/client';
 import { unlessError } from '@moldau/client/parts';
 import { ALL_USERS, parseSavedTopicName, savedTopicName } from '@moldau/metadata';
@@ -74,7 +74,7 @@ export async function listSavedTopics(
     const parts = parseSavedTopicName(topic.name);
     return parts === undefined || parts.number === 0 ? [] : { ...topic, ...parts };
   });
-  const byOriginal = groupBy(
+  const byOriginal = Map.groupBy(
     all.sort((left, right) => left.number - right.number),
     ({ original }) => original,
   );

@@ -1,4 +1,4 @@
-import { type AbortSignalLike, bytesEqual, groupBy, MalformedBytesError, utf8Decode } from '@moldau/base';
+import { type AbortSignalLike, bytesEqual, MalformedBytesError, utf8Decode } from '@moldau/base';
 import {
   bytes,
   type Client,
@@ -151,7 +151,7 @@ export class LinkStore {
   /** Returns the keys of the link's sets, by the id of their topic. */
   memberKeys(name: string): Map<string, string[]> {
     const keys = [...this.#content.sets].flatMap(([set, own]) => (set.endsWith(`/${name}`) ? [...own] : []));
-    return groupBy(keys, (key) => key.split(/[/.]/)[1] ?? '');
+    return Map.groupBy(keys, (key) => key.split(/[/.]/)[1] ?? '');
   }
 
   async removeKeys(keys: readonly string[], call: Call): Promise<void> {

@@ -1,5 +1,4 @@
 /** Which ACLs the target gets for those of the source. They must never allow more than the source does. */
-import { groupBy } from '@moldau/base';
 import type { Acl } from '@moldau/client';
 import {
   ACL_WILDCARD,
@@ -86,7 +85,7 @@ export function matchesNoClient({ host }: Acl): boolean {
 /** Returns the grants that may allow something that one of the denials forbids. */
 export function limitedGrants(grants: readonly Acl[], denials: readonly Acl[]): Acl[] {
   const effective = denials.filter((denial) => !matchesNoClient(denial));
-  const byPrincipal = groupBy(effective, ({ principal }) => principal);
+  const byPrincipal = Map.groupBy(effective, ({ principal }) => principal);
   // Any user may be in any team.
   const ofTeams = effective.filter(namesTeam);
   return grants.filter((grant) => {

@@ -1,5 +1,5 @@
 /** Copies the stored declarations of queues. They move with their topic. All calls throw MoldauError. */
-import { groupBy, letterTopicsOf } from '@moldau/base';
+import { letterTopicsOf } from '@moldau/base';
 import { MIRROR_GUARD, partsOf } from '@moldau/client/parts';
 import {
   DeclareQueueRequest,
@@ -71,7 +71,7 @@ export async function syncDeclarations(
   if (changes.length === 0) return { declared, isStored: true, problems: [] };
   const guarded = await guardedCall(clusters.target, round, call);
   const problems: SyncProblem[] = [];
-  await mapConcurrently([...groupBy(changes, ({ topic }) => topic).values()], async (ofTopic) => {
+  await mapConcurrently([...Map.groupBy(changes, ({ topic }) => topic).values()], async (ofTopic) => {
     for (const change of ofTopic) problems.push(...(await store(clusters, round, change, guarded)));
   });
   return { declared, isStored: true, problems };

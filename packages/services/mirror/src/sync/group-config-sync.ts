@@ -1,4 +1,3 @@
-import { groupBy } from '@moldau/base';
 import type { Client, MoldauError } from '@moldau/client';
 import { alterConfigs, partsOf } from '@moldau/client/parts';
 import { type MirrorDifference, type MirroredGroupConfig, MirroredGroupConfigs } from '@moldau/proto';
@@ -163,7 +162,7 @@ async function apply(
 }
 
 function described(omissions: readonly Omission[]): MirrorDifference[] {
-  return [...groupBy(omissions, ({ why }) => why)].map(([why, same]) => ({
+  return [...Map.groupBy(omissions, ({ why }) => why)].map(([why, same]) => ({
     kind: NAME,
     message: `configs of ${someNames([...new Set(same.map(({ groupId }) => groupId))].sort())} are not copied: ${why}`,
     remedy: 'compare and set them with moldau group config',

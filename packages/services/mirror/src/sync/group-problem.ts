@@ -1,4 +1,3 @@
-import { groupBy } from '@moldau/base';
 import { someNames } from '../cluster/some-names.ts';
 import type { SyncProblem, SyncRound } from './state-sync.ts';
 
@@ -20,7 +19,7 @@ export function syncProblems(
   problems: readonly GroupProblem[],
   { handover }: SyncRound,
 ): SyncProblem[] {
-  return [...groupBy(problems, ({ groupId, text }) => `${text} ${groupId}`).values()].flatMap((same) =>
+  return [...Map.groupBy(problems, ({ groupId, text }) => `${text} ${groupId}`).values()].flatMap((same) =>
     same.slice(0, 1).map(({ groupId, text, severity }): SyncProblem => {
       const places = same.flatMap(({ at }) => at ?? []);
       const message = `${noun} ${groupId}${places.length === 0 ? '' : ` in ${someNames(places)}`}: ${text}`;

@@ -1,5 +1,5 @@
 /** Keeps the copied offsets of groups below the records that the source has lost. */
-import { groupBy, type Offset, present } from '@moldau/base';
+import { type Offset, present } from '@moldau/base';
 import { partitionKey, partsOf } from '@moldau/client/parts';
 import { BatchReader } from '../cluster/batch-reader.ts';
 import { type Call, type Clusters, failureOf, SOURCE_MS } from '../cluster/call.ts';
@@ -105,10 +105,12 @@ async function epochEnds(
       return 'unanswered';
     }
   };
-  const asks = [...groupBy(doubtful, (it) => `${partitionKey(it)} ${it.leaderEpoch}`).values()].map(async (same) => {
-    const end = await endOf(same);
-    for (const commit of same) ends.set(commit, end);
-  });
+  const asks = [...Map.groupBy(doubtful, (it) => `${partitionKey(it)} ${it.leaderEpoch}`).values()].map(
+    async (same) => {
+      const end = await endOf(same);
+      for (const commit of same) ends.set(commit, end);
+    },
+  );
   await Promise.all(asks).finally(() => reader.close());
   return ends;
 }

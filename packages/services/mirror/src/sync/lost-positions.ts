@@ -2,7 +2,7 @@
  * After an unclean election, an offset of the source can mean another record than in the target. A position beyond that
  * offset must not be copied: its group would skip records after a failover. A copier may not have noticed the loss yet.
  */
-import { groupBy, type Offset, present } from '@moldau/base';
+import { type Offset, present } from '@moldau/base';
 import type { Client, PartitionName } from '@moldau/client';
 import { EARLIEST, partitionKey, partsOf } from '@moldau/client/parts';
 import { type Call, type Clusters, SOURCE_MS, withDeadline } from '../cluster/call.ts';
@@ -48,7 +48,10 @@ export async function lossesBelow(
   const offsets = new Map(divergences.map((each) => [partitionKey(each), each.offset]));
   if (of.changed.length === 0) return { offsets, unanswered: new Set() };
   const { metadata } = partsOf(source);
-  const byTopic = groupBy([...new Map(of.changed.map((at) => [partitionKey(at), at])).values()], ({ topic }) => topic);
+  const byTopic = Map.groupBy(
+    [...new Map(of.changed.map((at) => [partitionKey(at), at])).values()],
+    ({ topic }) => topic,
+  );
   await withDeadline(source, call, () => metadata.ask([...byTopic.keys()]));
   // A copier stores an epoch before it appends the first batch of it.
   await store.refresh(call);

@@ -1,5 +1,5 @@
 /** What the ACLs of teams need in the target. A denial that is copied without the team's members would deny nobody. */
-import { groupBy, userPrincipal } from '@moldau/base';
+import { userPrincipal } from '@moldau/base';
 import type { Acl, TeamMembership, TeamsDescription } from '@moldau/client';
 import { ALL_TEAMS, membershipsWithout, membershipText, teamOf, teamPrincipal } from '@moldau/metadata';
 import type { MirrorDifference, MirrorLink } from '@moldau/proto';
@@ -27,7 +27,7 @@ export function planTeamDenials(
   { source = NO_TEAMS, target = NO_TEAMS }: BothTeams,
 ): { readonly standIns: Acl[]; readonly ineffective: { readonly acl: Acl; readonly why: string }[] } {
   const missing = membershipsWithout(source.memberships, target.memberships);
-  const byTeam = groupBy(missing, ({ team }) => teamPrincipal(team));
+  const byTeam = Map.groupBy(missing, ({ team }) => teamPrincipal(team));
   const standIns: Acl[] = [];
   const ineffective = denials.filter(namesTeam).flatMap((acl) => {
     if (source.hasTokenTeams && !target.hasTokenTeams)

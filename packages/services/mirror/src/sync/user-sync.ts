@@ -1,4 +1,4 @@
-import { type ErrorCode, errorNumber, groupBy, NO_ERROR } from '@moldau/base';
+import { type ErrorCode, errorNumber, NO_ERROR } from '@moldau/base';
 import { type Client, MoldauError } from '@moldau/client';
 import { MIRROR_GUARD, partsOf, unlessError } from '@moldau/client/parts';
 import {
@@ -205,7 +205,7 @@ function keysOf({ users }: MirroredUsers): string[] {
 function merged(users: MirroredUsers['users']): MirroredUsers {
   return {
     users: Array.from(
-      groupBy(users, ({ user }) => user),
+      Map.groupBy(users, ({ user }) => user),
       ([user, same]) => ({ user, fingerprints: [...new Set(same.flatMap(({ fingerprints }) => fingerprints))] }),
     ),
   };
@@ -219,7 +219,7 @@ async function compareUsers(
 ): Promise<MirroredUsers & { readonly wanted: UserImport[]; readonly results: ImportedUser[] }> {
   await checkSource(source, link, call);
   await checkImporter(target, call);
-  const exported = groupBy((await exportUsers(source, call)).credentials, ({ user }) => user);
+  const exported = Map.groupBy((await exportUsers(source, call)).credentials, ({ user }) => user);
   await store.refresh(call);
   const owned = new Map(store.get(OWNED, link.name)?.users.map(({ user, fingerprints }) => [user, fingerprints]));
   const wanted = [...new Set([...exported.keys(), ...owned.keys()])]

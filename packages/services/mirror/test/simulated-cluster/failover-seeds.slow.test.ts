@@ -3,7 +3,7 @@
  * `FAILOVER_SEEDS=7-9` selects seeds.
  */
 import { env } from 'node:process';
-import { groupBy, present, randomInteger } from '@moldau/base';
+import { present, randomInteger } from '@moldau/base';
 import { string } from '@moldau/client';
 import { sampled } from '@moldau/sim-host/test-tier';
 import { expect, test } from 'vitest';
@@ -238,5 +238,5 @@ function covers(history: readonly Done[], values: readonly string[]): boolean {
 }
 
 function repeated(values: readonly string[]): string[] {
-  return [...groupBy(values, (value) => value)].flatMap(([value, all]) => (all.length > 1 ? value : []));
+  return [...Map.groupBy(values, (value) => value)].flatMap(([value, all]) => (all.length > 1 ? value : []));
 }

@@ -1,5 +1,4 @@
 import { Admin, Client, string } from '@moldau/client';
-import { deferred } from '@moldau/client/parts';
 import { KeptShareState, MirrorGroupsApiService, ShareStateBatch } from '@moldau/proto';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { listCopies, listTopics } from '../../src/cluster/topics.ts';
@@ -251,7 +250,7 @@ test('mirrored positions: a copier that stalls before its write does not undo a 
     copier.kill();
     await Promise.all([commit(east, 1), work(world, east)]);
     await using store = await LinkStore.open(west.client, CALL);
-    const [link, stall] = [store.link(LINK), deferred<boolean>()];
+    const [link, stall] = [store.link(LINK), Promise.withResolvers<boolean>()];
     const round = { link, store, copies: await listCopies(west.client, link, CALL), mayChange: () => stall.promise };
     const stalled = Promise.all([GROUP_SYNC, QUEUE_SYNC].map((sync) => sync.copy(world.clusters(), round, CALL)));
     await world.sleep(1_000);

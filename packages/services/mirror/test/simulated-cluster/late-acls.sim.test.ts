@@ -1,4 +1,3 @@
-import { deferred } from '@moldau/base';
 import { expect, test } from 'vitest';
 import { ACL_SYNC } from '../../src/sync/acl-sync.ts';
 import { MirrorWorld } from './mirror-world.ts';
@@ -20,8 +19,8 @@ async function halfMovedGrant(world: MirrorWorld) {
 
 /** Runs a round of ACLs until its nth request. `next` lets one request through, and tells whether another has followed. */
 async function stalledRound(world: MirrorWorld, nth: number) {
-  let stalled = deferred<boolean>();
-  let released = deferred<void>();
+  let stalled = Promise.withResolvers<boolean>();
+  let released = Promise.withResolvers<void>();
   let requests = 0;
   const ended = runRound(world, ACL_SYNC, async () => {
     if (++requests < nth) return;
@@ -30,7 +29,7 @@ async function stalledRound(world: MirrorWorld, nth: number) {
   }).then(() => false);
   const next = (): Promise<boolean> => {
     released.resolve();
-    [stalled, released] = [deferred(), deferred()];
+    [stalled, released] = [Promise.withResolvers(), Promise.withResolvers()];
     return Promise.race([stalled.promise, ended]);
   };
   const finish = (): Promise<boolean> => {

@@ -1,7 +1,6 @@
 /** The source's log start passes records of the copy while no copier runs. */
 
 import { present } from '@moldau/base';
-import { deferred } from '@moldau/client/parts';
 import { describe, expect, test } from 'vitest';
 import { changeLink } from '../../src/index.ts';
 import {
@@ -281,7 +280,7 @@ describe('a log start that overtakes the first copy of a source whose leader had
 describe('a copy that ends within a transaction, whose marker the source has written at a lost offset', () => {
   async function divergedInTransaction(world: MirrorWorld, configs: Record<string, string> = {}) {
     const copier = await mirrored(world, ['ann=1'], configs);
-    const [sent, lost] = [deferred<void>(), deferred<void>()];
+    const [sent, lost] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
     const committed = world.east.producer({ transactionalId: 'x' }).transaction(async (transaction) => {
       await transaction.send('t', { key: 'bob', value: 'undecided' });
       sent.resolve();

@@ -1,13 +1,4 @@
-import {
-  counter,
-  deferred,
-  gauge,
-  getOrCreate,
-  type Logger,
-  type MetricSample,
-  present,
-  utf8Decode,
-} from '@moldau/base';
+import { counter, gauge, getOrCreate, type Logger, type MetricSample, present, utf8Decode } from '@moldau/base';
 import { type Client, type Isolation, type Message, MoldauError } from '@moldau/client';
 import { TopicStore } from '@moldau/client/parts';
 import { type Change, type ConfigRules, RegistryState } from '../core/registry-state.ts';
@@ -30,7 +21,7 @@ export class TopicReader {
   readonly #client: Client;
   readonly #topic: string;
   readonly #logger: Logger;
-  readonly #failed = deferred<unknown>();
+  readonly #failed = Promise.withResolvers<unknown>();
   readonly #otherKeys = new Map<string, Set<string>>();
   #store: TopicStore | undefined;
   #running: Promise<unknown> = Promise.resolve();

@@ -14,6 +14,7 @@ import { existsSync } from 'node:fs';
 import { mkdir, readdir, readFile, rename, writeFile } from 'node:fs/promises';
 import { isIP } from 'node:net';
 import path from 'node:path';
+import { DAY_MS } from '@moldau/base';
 import { type KeyPair, KeyStoreError, readKeyStore, retryWhileBusy } from '@moldau/host';
 import { CliError, EXIT, usageError } from '../cli-error.ts';
 import { canIssue, hostsOf, makeCertificate } from './certificates.ts';
@@ -47,7 +48,6 @@ export interface IssuedCertificate extends Holder {
 const AUTHORITY_FILE = 'authority.pem';
 const AUTHORITY_DAYS = 3650;
 const DAYS_DEFAULT = 365;
-const DAY_MS = 86_400_000;
 const THIS_MACHINE = 'localhost,127.0.0.1,::1';
 
 /** Makes an authority, and certificates for the nodes (default: this machine) and an administrator. @throws CliError */

@@ -1,8 +1,6 @@
-import { parseIsoTime, parsePrintedTime, unixMsProblem } from '@moldau/base';
+import { DAY_MS, parseIsoTime, parsePrintedTime, unixMsProblem } from '@moldau/base';
 import { usageError } from '../cli-error.ts';
 import { durationMs } from './duration.ts';
-
-const DAY_MS = 86_400_000;
 
 /** Help text. */
 export const TIME_HELP = 'ISO 8601 such as 2026-05-12 or 2026-05-12T14:30+02:00, UTC if it has no zone; or Unix ms';

@@ -1,4 +1,3 @@
-import { groupBy } from '@moldau/base';
 import { summarize } from '../against/statistics.ts';
 import type { Table } from '../table.ts';
 import { crashText, type Outcome, SENDERS, type Sender, type System } from './steps.ts';
@@ -14,7 +13,7 @@ export function faultsTable(results: readonly TrialResult[]): Table {
   const systems = [...new Set(results.map(({ system }) => system))];
   const columns = systems.flatMap((system) => SENDERS[system].map((sender) => ({ system, sender })));
   const head = ['fault', ...columns.map(({ system, sender }) => `${system}, ${sender}`)];
-  const rows = [...groupBy(results, ({ fault }) => fault)].map(([fault, trials]) => [
+  const rows = [...Map.groupBy(results, ({ fault }) => fault)].map(([fault, trials]) => [
     fault,
     ...columns.map(({ system, sender }) =>
       cell(
@@ -23,7 +22,7 @@ export function faultsTable(results: readonly TrialResult[]): Table {
       ),
     ),
   ]);
-  const notes = [...groupBy(results, ({ fault, system }) => `${fault} ${system}`).values()].flatMap(notesOf);
+  const notes = [...Map.groupBy(results, ({ fault, system }) => `${fault} ${system}`).values()].flatMap(notesOf);
   return { head, rows, notes };
 }
 
@@ -34,7 +33,7 @@ function notesOf(trials: readonly TrialResult[]): string[] {
     const crash = outcome.crashes.length > 0 ? ['a node ended by itself'] : [];
     return [...crash, ...outcome.caveats].map((text) => `${system}, ${text} (${fault})`);
   });
-  return [...groupBy(texts, (text) => text)].map(
+  return [...Map.groupBy(texts, (text) => text)].map(
     ([text, { length }]) => `${text}, in ${length} of ${trials.length} runs.`,
   );
 }

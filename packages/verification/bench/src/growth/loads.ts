@@ -1,5 +1,6 @@
 import { EventEmitter, once } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { HOUR_MS } from '@moldau/base';
 import { type Client, type Job, string, type Worker } from '@moldau/client';
 import { DevError } from '@moldau/local-cluster';
 import type { Cluster } from '@moldau/testing';
@@ -51,7 +52,6 @@ const TEXT = { key: string(), value: string() };
 const VALUE = 'x'.repeat(100);
 const PRODUCERS = 10;
 const JOBS_PER_BATCH = 20;
-const HOUR_MS = 3_600_000;
 const POLL_MS = 20;
 const WAIT_MS_MAX = 180_000;
 const ABORT = new Error('the load aborts this transaction');

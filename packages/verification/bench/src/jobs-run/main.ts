@@ -2,6 +2,7 @@
 
 import { on } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { DAY_MS } from '@moldau/base';
 import { percentile } from '../raw/figures.ts';
 import type { BenchJob, Payload, SendJobs, Setup } from './driver.ts';
 
@@ -13,7 +14,6 @@ const BACKLOG_MAX = 5000;
 const RATES = [1000, 200];
 const KEYS = 10_000;
 const DELAYED_JOBS = 1_000_000;
-const DAY_MS = 86_400_000;
 /** Time in which a server finishes the writes of the load before. */
 const REST_MS = 300;
 const TEXT = 'x'.repeat(150);

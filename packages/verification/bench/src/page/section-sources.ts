@@ -4,7 +4,6 @@
  */
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
-import { groupBy } from '@moldau/base';
 import type { Section } from './sections.ts';
 
 const BENCH = 'packages/verification/bench/src';
@@ -17,7 +16,7 @@ const PACKAGE_FILE =
 export function sourcesOf({ program, runs }: Section, root: string, files: ReadonlySet<string>): ReadonlySet<string> {
   const dispatcher = `${BENCH}/main.ts`;
   const benchmarks = Object.values(runs).map((run) => `${BENCH}/${/\w[\w-]*/.exec(run)?.[0]}/main.ts`);
-  const packages = groupBy(files, packageOf);
+  const packages = Map.groupBy(files, packageOf);
   const sources = new Set(program === undefined ? [dispatcher, ...benchmarks] : [program]);
   for (const source of sources) {
     for (const name of readFileSync(path.join(root, source), 'utf8').match(QUOTED_NAME) ?? []) {

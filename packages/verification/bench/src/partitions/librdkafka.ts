@@ -1,5 +1,4 @@
 import path from 'node:path';
-import { groupBy } from '@moldau/base';
 import { ensureInstalled } from '@moldau/harness';
 import { LoadProcess } from '../against/clients/load-process.ts';
 import type { Target } from './loads.ts';
@@ -19,7 +18,7 @@ export async function startLibrdkafka(bootstrap: readonly string[], targets: rea
   const ended = new AbortController();
   const { signal } = ended;
   const load = await LoadProcess.start(await installLibrdkafka(signal), [PROGRAM, bootstrap.join()], signal);
-  const topics = [...groupBy(targets, ({ topic }) => topic)];
+  const topics = [...Map.groupBy(targets, ({ topic }) => topic)];
   const partitionCounts = Object.fromEntries(topics.map(([name, { length }]) => [name, length]));
   return {
     round: async () => {

@@ -1,3 +1,4 @@
+import { DAY_MS } from '@moldau/base';
 import { PLATFORM, type Platform } from '@moldau/host/platform';
 import { DevUsageError } from '@moldau/local-cluster';
 import { list, readJsonShape, record, wholeNumber } from '@moldau/shapes';
@@ -20,7 +21,6 @@ const FAULTS_MAX = 100;
 const NODES_MAX = 14;
 /** The verdict keeps all samples in memory. */
 const SAMPLE_MS_MIN = 1000;
-const DAY_MS = 86_400_000;
 /** Twice the default session timeout of a broker: the cluster continues without it, and it returns deposed. */
 const SILENCE_MS = 8_000;
 const MEASURED: ReadonlySet<WorkloadSpec['kind']> = new Set([

@@ -1,9 +1,9 @@
+import { HOUR_MS } from '@moldau/base';
 import type { SimRandom } from '@moldau/sim-host';
 import { pick } from '../pick.ts';
 import type { Machine } from '../world/machine.ts';
 import type { Fault } from './fault.ts';
 
-const HOUR_MS = 3_600_000;
 const JUMP_MS_MIN = HOUR_MS;
 const JUMP_MS_MAX = 60 * 24 * HOUR_MS;
 

@@ -3,7 +3,6 @@
  * and no checkers, because a client may rightly delete or rewrite what it owns.
  */
 import {
-  deferred,
   type LogFields,
   type LogLevel,
   MalformedBytesError,
@@ -107,7 +106,7 @@ export class RequestCluster {
 
   /** Starts a host for clients, and returns its ports. */
   async client(host: string): Promise<Ports> {
-    const { promise, resolve } = deferred<Ports>();
+    const { promise, resolve } = Promise.withResolvers<Ports>();
     const machine = this.#machine<Ports>(host, {
       boot: async (ports) => {
         resolve(ports);

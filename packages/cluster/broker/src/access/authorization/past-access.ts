@@ -3,7 +3,7 @@
  * ACLs of their time. Whoever may create ACLs could give itself any right, and is exempt.
  * The ACLs of a team apply to those who are its members now.
  */
-import { type Denial, groupBy } from '@moldau/base';
+import type { Denial } from '@moldau/base';
 import { ACL_WILDCARD, type AclClient, ALL_USERS, CLUSTER_RESOURCE, principalsOf, teamOf } from '@moldau/metadata';
 import type { Acl } from '@moldau/proto';
 import type { Access } from './access.ts';
@@ -88,7 +88,7 @@ export class PastAccess {
 
 /** Yields clients that stand for all. Wildcards and subnets stand for those that no narrower ACL names. */
 function* distinctClients(acls: readonly Acl[], policy: Policy): Iterable<AclClient> {
-  const byPrincipal = groupBy(acls, ({ principal }) => principal);
+  const byPrincipal = Map.groupBy(acls, ({ principal }) => principal);
   const isUser = (principal: string): boolean => teamOf(principal) === undefined;
   const denied = [...new Set(acls.filter(({ permission }) => permission === 'deny').map(({ principal }) => principal))];
   const deniedTeams = denied.filter((principal) => !isUser(principal));

@@ -4,7 +4,6 @@
  */
 import {
   type ErrorCode,
-  groupBy,
   isUuid,
   type MetadataOffset,
   type Ports,
@@ -136,7 +135,7 @@ async function restorePositions(parts: Parts, request: RestorePositionsRequest):
     throw new RequestError('TOPIC_ALREADY_EXISTS', `Topic '${name}' has just been created. Choose another name.`);
   const coordinator = { shards: parts.groups.shards, settings: parts.groupSettings };
   const outcomes = await Promise.all([
-    ...[...groupBy(offsets, ({ groupId }) => groupId)].map(([groupId, kept]) =>
+    ...[...Map.groupBy(offsets, ({ groupId }) => groupId)].map(([groupId, kept]) =>
       restoreOffsets(coordinator, { name, topicId, groupId }, kept),
     ),
     ...shareStates.map(({ groupId, partition, ...records }) =>

@@ -1,12 +1,4 @@
-import {
-  groupBy,
-  NO_LEADER,
-  type NodeId,
-  type PartitionId,
-  RequestError,
-  RpcError,
-  type UnaryMethod,
-} from '@moldau/base';
+import { NO_LEADER, type NodeId, type PartitionId, RequestError, RpcError, type UnaryMethod } from '@moldau/base';
 import type { BrokerChannels } from '@moldau/coordinators';
 import { type ClusterImage, topicByName } from '@moldau/metadata';
 
@@ -18,7 +10,7 @@ const COORDINATOR_TIMEOUT_MS = 2000;
  * created yet.
  */
 export function partitionsByLeader(image: ClusterImage, topic: string): Map<NodeId, PartitionId[]> {
-  const byLeader = groupBy(topicByName(image, topic)?.partitions ?? [], ({ leader }) => leader);
+  const byLeader = Map.groupBy(topicByName(image, topic)?.partitions ?? [], ({ leader }) => leader);
   return new Map([...byLeader].map(([leader, states]) => [leader, states.map(({ partition }) => partition)]));
 }
 

@@ -4,7 +4,6 @@
  */
 import {
   Backoff,
-  groupBy,
   NO_LEADER,
   type NodeId,
   type Offset,
@@ -160,8 +159,8 @@ export class Positions {
       const { partitions = [] } = topicByName(this.#image, topic) ?? {};
       return partitions[partitionForKey(key, partitions.length)]?.leader ?? NO_LEADER;
     };
-    const offsets = groupBy(page.offsets, ({ groupId }) => leaderOf(OFFSETS_TOPIC, groupId));
-    const shares = groupBy(page.shareStates, (each) =>
+    const offsets = Map.groupBy(page.offsets, ({ groupId }) => leaderOf(OFFSETS_TOPIC, groupId));
+    const shares = Map.groupBy(page.shareStates, (each) =>
       leaderOf(SHARE_STATE_TOPIC, coordinatorKey({ ...each, topicId })),
     );
     return new Map(

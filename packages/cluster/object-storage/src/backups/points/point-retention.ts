@@ -1,7 +1,7 @@
+import { HOUR_MS } from '@moldau/base';
 import type { PointEntry } from '@moldau/proto';
 import { isChosen } from './point-content.ts';
 
-const HOUR_MS = 3_600_000;
 /** This many of the newest restore points are all kept. */
 const RECENT_POINTS_MAX = 12;
 /** This many of the newest restore points that users have requested are kept for the whole retention time. */

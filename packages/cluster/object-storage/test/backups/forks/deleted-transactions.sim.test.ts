@@ -1,11 +1,10 @@
-import { deferred } from '@moldau/base';
 import { MarkerSender, TRANSACTIONS_TOPIC } from '@moldau/coordinators';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { ForkWorld, record } from './fork-world.ts';
 
 /** Writes to both topics in a transaction, which commits when the returned function is called. */
 async function begin(world: ForkWorld): Promise<() => Promise<string>> {
-  const [written, mayCommit] = [deferred<void>(), deferred<void>()];
+  const [written, mayCommit] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
   const outcome = world.user
     .producer({ transactionalId: 'bank' })
     .transaction(async (transaction) => {

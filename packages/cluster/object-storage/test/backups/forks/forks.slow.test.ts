@@ -1,4 +1,4 @@
-import { deferred, present, sleep } from '@moldau/base';
+import { present, sleep } from '@moldau/base';
 import { topicConfig } from '@moldau/metadata';
 import { ControllerService } from '@moldau/proto';
 import { describe, expect, test } from 'vitest';
@@ -11,7 +11,7 @@ const BACKUPS = { 'backup.enable': 'true' };
 describe('forks', () => {
   test('one of now has what was just acknowledged or committed, and aborts what is open', async () => {
     const world = await ForkWorld.tiered('now', {}, RARE_ROUNDS);
-    const mayCommit = deferred<void>();
+    const mayCommit = Promise.withResolvers<void>();
     const slow = world.user.producer({ transactionalId: 'slow' }).transaction(async (open) => {
       await open.send('t', record('open'));
       await mayCommit.promise;

@@ -1,4 +1,4 @@
-import { deferred, sleep, utf8Decode } from '@moldau/base';
+import { sleep, utf8Decode } from '@moldau/base';
 import { string } from '@moldau/client';
 import { OFFSETS_TOPIC } from '@moldau/coordinators';
 import { TIER_STATE_TOPIC } from '@moldau/metadata';
@@ -80,7 +80,7 @@ describe('the groups of an undeleted topic', () => {
     await world.delete('t');
     await world.settle(ended);
 
-    const [created, mayAnswer] = [deferred<void>(), deferred<void>()];
+    const [created, mayAnswer] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
     world.controller.intercept(ControllerService.createFromHeads, async (_, handle) => {
       const response = await handle();
       created.resolve();

@@ -1,4 +1,4 @@
-import { deferred, present, RequestError, type UnaryMethod } from '@moldau/base';
+import { present, RequestError, type UnaryMethod } from '@moldau/base';
 import { partitionForKey } from '@moldau/coordinators';
 import { offsetCommit } from '@moldau/kafka-protocol';
 import { topicByName } from '@moldau/metadata';
@@ -31,7 +31,7 @@ function stall<Request, Response>(
   number: number,
   when = 'before',
 ) {
-  const { promise, resolve } = deferred<void>();
+  const { promise, resolve } = Promise.withResolvers<void>();
   let count = 0;
   let isStalled = false;
   world.controller.intercept(method, async (_request, handle) => {

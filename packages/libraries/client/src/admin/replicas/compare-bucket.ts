@@ -2,7 +2,7 @@
  * Compares the replicas of a tiered partition with the bucket's copy. That also covers the records which only some
  * replicas still have, because a broker evicts only what the bucket has.
  */
-import { groupBy, present } from '@moldau/base';
+import { present } from '@moldau/base';
 import type { BucketComparison } from './comparison-types.ts';
 import { type Copy, type Scanned, scanCopies } from './scan-copies.ts';
 
@@ -26,7 +26,7 @@ export async function compareBucket(
   const groupOf = (id: number | null): number => found.groups.findIndex((group) => group.includes(id));
   const overlapping = replicas.filter(({ logStart }) => Math.max(logStart, start) < end);
   const scans: Scanned[] = [];
-  for (const peers of groupBy(overlapping, (each) => `${groupOf(each.brokerId)}/${each.logStart}`).values()) {
+  for (const peers of Map.groupBy(overlapping, (each) => `${groupOf(each.brokerId)}/${each.logStart}`).values()) {
     const scan = await scanCopies([
       ...peers.map((each) => endingPagesAt(end, each)),
       continuedAt(end, bucket, present(peers[0], 'the first of a group')),
@@ -44,7 +44,7 @@ export async function compareBucket(
   const { differenceCount, examples } = [found, ...scans].find((each) => each.differenceCount > 0) ?? found;
   const onlyEnd = Math.min(end, ...scans.map(({ startOffset }) => Number(startOffset)));
   return {
-    groups: found.groups.flatMap((group) => [...groupBy(group, (id) => versions.get(id)).values()]),
+    groups: found.groups.flatMap((group) => [...Map.groupBy(group, (id) => versions.get(id)).values()]),
     startOffset: BigInt(Math.min(...[found, ...scans].map(({ startOffset }) => Number(startOffset)))),
     endOffset: found.endOffset,
     differenceCount,

@@ -1,5 +1,4 @@
 /** Scans the copies of a partition: its replicas, and optionally the copy in the bucket. */
-import { groupBy } from '@moldau/base';
 import type { ReplicaSummary, SummarizeReplicaRequest } from '@moldau/proto';
 
 import type { ReplicaDifference } from './comparison-types.ts';
@@ -41,7 +40,7 @@ export async function scanCopies(copies: readonly Copy[]): Promise<Scanned | und
   for (const each of differences.examples) examples.push(await exampleOf(each, copies));
   const ids = copies.map(({ brokerId }) => brokerId);
   return {
-    groups: [...groupBy(ids, (id) => differences.groupOf[ids.indexOf(id)]).values()],
+    groups: [...Map.groupBy(ids, (id) => differences.groupOf[ids.indexOf(id)]).values()],
     startOffset: BigInt(fromOffset),
     endOffset: BigInt(endOffset),
     differenceCount: differences.count,

@@ -1,4 +1,4 @@
-import { type Deferred, deferred, present } from '@moldau/base';
+import { present } from '@moldau/base';
 import { LogTruncatedError, MissedDeletionsError, MoldauError } from '../../core/base/errors.ts';
 import type { Isolation } from '../../core/cluster/isolation.ts';
 import type { Consumer } from '../../core/consumer/consumer.ts';
@@ -48,7 +48,7 @@ export class TopicStore {
   #isInherited: boolean;
   #isClosed = false;
   #stop: { readonly error: unknown } | undefined;
-  #change: Deferred<void> = deferred();
+  #change: PromiseWithResolvers<void> = Promise.withResolvers();
 
   /** @throws MoldauError INVALID_ARGUMENT, CLOSED */
   constructor(client: BaseClient, options: TopicStoreOptions) {
@@ -225,6 +225,6 @@ export class TopicStore {
 
   #notify(): void {
     this.#change.resolve();
-    this.#change = deferred();
+    this.#change = Promise.withResolvers();
   }
 }

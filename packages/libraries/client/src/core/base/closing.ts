@@ -10,7 +10,6 @@ import {
   warnOfUnknownOptions,
 } from '@moldau/base';
 import { MoldauError } from './errors.ts';
-import { deferred } from './waiting.ts';
 
 /** Options of `close` of a client, a consumer or a worker. */
 export interface CloseOptions {
@@ -114,7 +113,7 @@ export class RunningHandlers {
   readonly kind: 'run' | 'worker';
   /** The handlers of whose work these are a part. A worker is part of none. */
   readonly startedBy: readonly HandlerCall[];
-  readonly #onlyClosing = deferred<void>();
+  readonly #onlyClosing = Promise.withResolvers<void>();
   #count = 0;
   #closingCount = 0;
 

@@ -13,8 +13,6 @@ import {
 } from '@moldau/base';
 import { MoldauError } from './errors.ts';
 
-export { type Deferred, deferred } from '@moldau/base';
-
 /** Returns the error for an aborted signal: the reason of a {@link LinkedAbortController}, otherwise ABORTED. */
 function abortError(signal: AbortSignalLike): MoldauError {
   if (signal instanceof LinkedAbortController && signal.reason !== undefined) return signal.reason;

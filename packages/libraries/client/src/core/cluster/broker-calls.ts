@@ -1,7 +1,7 @@
 import { type AbortSignalLike, type RpcChannel, RpcError, randomInteger, Semaphore, type Timer } from '@moldau/base';
 import { ApiService, type BrokerInfo } from '@moldau/proto';
 import { doubtsAddress, errorFromCall, MoldauError } from '../base/errors.ts';
-import { abortable, backoffMs, deferred, delay, LinkedAbortController, throwIfAborted } from '../base/waiting.ts';
+import { abortable, backoffMs, delay, LinkedAbortController, throwIfAborted } from '../base/waiting.ts';
 import type { ClientPorts } from '../ports/ports.ts';
 import type { Bootstrap } from './bootstrap.ts';
 import type { Connections } from './connections.ts';
@@ -281,7 +281,11 @@ export class BrokerCalls {
     signal: AbortSignalLike,
   ): Promise<T> {
     const { clock, timers, logger } = this.#ports;
-    const outcome = deferred<{ readonly response: T; readonly address: string; readonly sentMs: number }>();
+    const outcome = Promise.withResolvers<{
+      readonly response: T;
+      readonly address: string;
+      readonly sentMs: number;
+    }>();
     const asked: string[] = [];
     let timer: Timer | undefined;
     let isOver = false;
@@ -304,7 +308,7 @@ export class BrokerCalls {
       const channel = this.#connections.channel(address, 'any');
       const ended = askAt(channel).catch((err: unknown) => logger.debug('client.hedge_failed', { address, err }));
       // A hedge that is overdue gives up its turn, because its broker may be silent too.
-      const overdue = deferred<void>();
+      const overdue = Promise.withResolvers<void>();
       const turn = timers.after(patienceMs(this.#responseMs), overdue.resolve);
       try {
         await abortable(Promise.race([ended, overdue.promise]), this.#aborter);

@@ -11,7 +11,7 @@ import { CALL_OPTIONS, SIGNAL_OPTIONS } from '../base/call-options.ts';
 import { type CloseOptions, checkCloseOptions } from '../base/closing.ts';
 import { errorText, MoldauError } from '../base/errors.ts';
 import type { PartitionName } from '../base/partition-name.ts';
-import { abortable, type Deferred, deferred, LinkedAbortController, throwIfAborted } from '../base/waiting.ts';
+import { abortable, LinkedAbortController, throwIfAborted } from '../base/waiting.ts';
 import type { ClientParts } from '../cluster/client-parts.ts';
 import type { CommittedOffset, OffsetAndMetadata } from '../cluster/coordinator/committed-offset.ts';
 import { connectionHealth, type Health, health } from '../cluster/health.ts';
@@ -110,7 +110,7 @@ export class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetCommitter
   #isStarted = false;
   /** Whether a loop waits for the next item. */
   #isLoopWaiting = false;
-  #arrival: Deferred<void> = deferred();
+  #arrival: PromiseWithResolvers<void> = Promise.withResolvers();
   #iterating = false;
   /** The iterator that has asked for an item last. */
   #loop: Loop | undefined;
@@ -318,7 +318,7 @@ export class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetCommitter
         aborter: this.#aborter,
         take: (isWanted: (reader: PartitionReader) => boolean) => this.#takeWanted(isWanted, decoder),
         nextEvent: () => {
-          this.#arrival = deferred();
+          this.#arrival = Promise.withResolvers();
           return this.#arrival.promise;
         },
         wake: () => this.#arrival.resolve(),
@@ -804,7 +804,7 @@ export class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetCommitter
   }
 
   async #nextArrival(): Promise<void> {
-    this.#arrival = deferred();
+    this.#arrival = Promise.withResolvers();
     // Records may have arrived since the last check.
     const hasFailed = this.#membership?.hasFailed || this.#readers.all.some((reader) => reader.isFailureDue);
     if (this.#readers.selectReady() || hasFailed || this.#aborter.aborted) return;
@@ -812,7 +812,7 @@ export class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetCommitter
   }
 
   #endOfTurn(): Promise<void> {
-    const { promise, resolve } = deferred<void>();
+    const { promise, resolve } = Promise.withResolvers<void>();
     this.#source.ports.timers.endOfTurn(() => resolve());
     return promise;
   }

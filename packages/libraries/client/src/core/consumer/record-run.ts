@@ -4,7 +4,7 @@ import { murmur2 } from '@moldau/records';
 import type { HandlerCall } from '../base/closing.ts';
 import { MoldauError } from '../base/errors.ts';
 import { partitionKey } from '../base/partition-name.ts';
-import { abortable, deferred, delay, LinkedAbortController, throwIfAborted } from '../base/waiting.ts';
+import { abortable, delay, LinkedAbortController, throwIfAborted } from '../base/waiting.ts';
 import type { Standby } from '../cluster/standby.ts';
 import type { ClientPorts } from '../ports/ports.ts';
 import type { Message } from '../records/record.ts';
@@ -361,7 +361,7 @@ export class RecordRun<K, V> {
   }
 
   #endOfTurn(): Promise<void> {
-    const { promise, resolve } = deferred<void>();
+    const { promise, resolve } = Promise.withResolvers<void>();
     this.#parts.ports.timers.endOfTurn(() => resolve());
     return promise;
   }

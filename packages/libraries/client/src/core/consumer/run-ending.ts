@@ -1,7 +1,7 @@
 import type { AbortSignalLike } from '@moldau/base';
 import { CloseLimit, type CloseOptions, RunningHandlers } from '../base/closing.ts';
 import { MoldauError } from '../base/errors.ts';
-import { deferred, LinkedAbortController } from '../base/waiting.ts';
+import { LinkedAbortController } from '../base/waiting.ts';
 import type { ClientPorts } from '../ports/ports.ts';
 
 /** Lets the close of a consumer end its `run` as the signal of that run would, within a limit. */
@@ -10,7 +10,7 @@ export class RunEnding {
   /** Aborts when the run must take no more records. */
   readonly signal: LinkedAbortController;
   readonly #limit: CloseLimit;
-  readonly #ended = deferred<void>();
+  readonly #ended = Promise.withResolvers<void>();
 
   constructor(ports: ClientPorts, group: string | undefined, signal: AbortSignalLike | undefined) {
     this.handlers = new RunningHandlers(ports, 'run');

@@ -1,6 +1,5 @@
 import { present, type Timer } from '@moldau/base';
 import { MoldauError } from '../base/errors.ts';
-import { type Deferred, deferred } from '../base/waiting.ts';
 import type { ClientPorts } from '../ports/ports.ts';
 import type { EncodedRecord, FinalFields } from '../records/record.ts';
 import type { RecordSettlement } from './producer-batch.ts';
@@ -17,7 +16,7 @@ interface Entry extends Unplaced {
   outcome: FinalFields | undefined;
   next: Entry | undefined;
   /** Only the entries that a flush waits for have one. */
-  left: Deferred<void> | undefined;
+  left: PromiseWithResolvers<void> | undefined;
 }
 
 interface PendingQueue {
@@ -80,7 +79,7 @@ export class PendingRecords {
   /** Resolves when the records that wait now have left their queues. */
   async flushed(): Promise<void> {
     const lasts = [...this.#queues.values()].filter(({ first }) => first !== undefined).map(({ last }) => last);
-    for (const last of lasts) last.left ??= deferred();
+    for (const last of lasts) last.left ??= Promise.withResolvers();
     await Promise.all(lasts.map(({ left }) => present(left, 'the promise of a flush').promise));
   }
 

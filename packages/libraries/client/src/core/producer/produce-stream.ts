@@ -1,5 +1,4 @@
 import {
-  deferred,
   type RpcChannel,
   type RpcCloseReason,
   type RpcStream,
@@ -71,7 +70,7 @@ export class ProduceStream {
   /** The messages that wait for the connection; undefined when it is there. */
   #held: BoundedProduceRequest[] | undefined = [];
   #isClosing = false;
-  readonly #closed = deferred<void>();
+  readonly #closed = Promise.withResolvers<void>();
   #unusedSinceMs = Infinity;
   /** Whether an attempt was given up, and the broker has been silent since. */
   #isInDoubt = false;

@@ -11,7 +11,6 @@ import {
   withRecords,
 } from '@moldau/records';
 import { MoldauError } from '../base/errors.ts';
-import type { Deferred } from '../base/waiting.ts';
 import type { ClientPorts } from '../ports/ports.ts';
 import { type EncodedRecord, type RecordMetadata, recordBytesMax } from '../records/record.ts';
 import type { BufferPool } from './buffer-pool.ts';
@@ -20,7 +19,7 @@ import { hasCheckedId } from './job-id-header.ts';
 
 /** Settles the promise of one record. Undefined for a record from `enqueue`, unless it is traced. */
 export type RecordSettlement =
-  | (Pick<Deferred<RecordMetadata>, 'resolve' | 'reject'> & { readonly isEnqueued?: boolean })
+  | (Pick<PromiseWithResolvers<RecordMetadata>, 'resolve' | 'reject'> & { readonly isEnqueued?: boolean })
   | undefined;
 
 /** Whether the record is from `enqueue`, so that the caller does not get its outcome. */

@@ -13,7 +13,7 @@ import { partitionOfKey } from '@moldau/records';
 import { SIGNAL_OPTIONS } from '../base/call-options.ts';
 import { errorFromCall, MoldauError } from '../base/errors.ts';
 import { checkTopicName } from '../base/topic-name.ts';
-import { abortable, deferred, LinkedAbortController, throwIfAborted } from '../base/waiting.ts';
+import { abortable, LinkedAbortController, throwIfAborted } from '../base/waiting.ts';
 import type { ClientParts } from '../cluster/client-parts.ts';
 import type { KnownTopic } from '../cluster/cluster-metadata.ts';
 import { connectionHealth, type Health, health } from '../cluster/health.ts';
@@ -233,7 +233,7 @@ export class Producer<K = Uint8Array, V = Uint8Array> {
     delay: DelayOptions | undefined,
     signal: AbortSignalLike | undefined,
   ): Promise<RecordMetadata> {
-    const { promise, resolve, reject } = deferred<RecordMetadata>();
+    const { promise, resolve, reject } = Promise.withResolvers<RecordMetadata>();
     try {
       throwIfAborted(signal);
       const encoded = this.#encode(to, record, delay);
@@ -330,7 +330,7 @@ export class Producer<K = Uint8Array, V = Uint8Array> {
     throwIfAborted(options.signal);
     this.#throwIfClosed();
     if (this.#hasRoom(this.#rejectedBytes)) return;
-    const { promise, resolve, reject } = deferred<void>();
+    const { promise, resolve, reject } = Promise.withResolvers<void>();
     this.#waiting.add({ bytes: this.#rejectedBytes, timesOut: false, enter: resolve, fail: reject });
     await abortable(promise, options.signal);
   }
@@ -420,7 +420,7 @@ export class Producer<K = Uint8Array, V = Uint8Array> {
   }
 
   async #flushedWithin(timeoutMs: number): Promise<void> {
-    const late = deferred<void>();
+    const late = Promise.withResolvers<void>();
     const timer = this.#context.ports.timers.after(timeoutMs, () => late.resolve());
     await Promise.race([this.#flushed(), late.promise]);
     // A remaining timer would keep the process alive.
@@ -451,7 +451,7 @@ export class Producer<K = Uint8Array, V = Uint8Array> {
       return left.size === 0;
     };
     if (isDone()) return;
-    const done = deferred<void>();
+    const done = Promise.withResolvers<void>();
     const listener = (): void => {
       if (isDone()) done.resolve();
     };

@@ -1,4 +1,3 @@
-import { deferred } from '../base/waiting.ts';
 import type { Tracing } from '../ports/tracing.ts';
 import { type EncodedRecord, type RecordMetadata, withHeaders } from '../records/record.ts';
 import type { RecordSettlement } from './producer-batch.ts';
@@ -14,7 +13,7 @@ export function acceptTraced(
   { topic, record, settlement }: { topic: string; record: EncodedRecord; settlement: RecordSettlement },
   accept: (record: EncodedRecord, settlement: RecordSettlement) => void,
 ): void {
-  const trace = deferred<RecordMetadata>();
+  const trace = Promise.withResolvers<RecordMetadata>();
   const context = { topic, headers: [...record.data.headers], isTombstone: record.data.value === null };
   // The caller learns of a failure by its own promise, or by `flush` and `onDelivery`.
   channel.tracePromise(() => trace.promise, context).catch(() => undefined);

@@ -1,6 +1,5 @@
 import { Fifo, type Timer } from '@moldau/base';
 import { MoldauError } from '../base/errors.ts';
-import { type Deferred, deferred } from '../base/waiting.ts';
 import type { ClientPorts } from '../ports/ports.ts';
 import type { DeliveryClock } from './delivery-clock.ts';
 
@@ -19,7 +18,7 @@ interface Entry {
   /** By the delivery clock. */
   readonly sinceMs: number;
   /** Only the entries that a flush waits for have one. */
-  left: Deferred<void> | undefined;
+  left: PromiseWithResolvers<void> | undefined;
 }
 
 /**
@@ -68,7 +67,7 @@ export class WaitingSends {
   flushed(): Promise<void> {
     const last = this.#entries.at(this.#entries.length - 1);
     if (last === undefined) return Promise.resolve();
-    last.left ??= deferred();
+    last.left ??= Promise.withResolvers();
     return last.left.promise;
   }
 

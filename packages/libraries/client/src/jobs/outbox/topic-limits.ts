@@ -1,7 +1,6 @@
 import { withoutUnit } from '@moldau/base';
 import type { Admin } from '../../admin/admin.ts';
 import { MoldauError, unlessError, unlessWithheld } from '../../core/base/errors.ts';
-import { deferred } from '../../core/base/waiting.ts';
 import type { LibraryPorts } from '../../core/ports/ports.ts';
 import type { DeclaredTopic } from '../../core/typed/typed-topic.ts';
 import type { QueuePresence } from '../queue/queue-presence.ts';
@@ -76,7 +75,7 @@ export class TopicLimits {
   }
 
   async #waitBriefly(refreshed: Promise<void>): Promise<void> {
-    const late = deferred<void>();
+    const late = Promise.withResolvers<void>();
     const timer = this.#parts.ports.timers.after(WAIT_MS_MAX, () => late.resolve());
     await Promise.race([refreshed, late.promise]);
     timer.cancel();

@@ -4,7 +4,7 @@ import type { BaseClient } from '../../admin/base-client.ts';
 import { askMetadata } from '../../admin/calls/admin-calls.ts';
 import { errorText, MoldauError } from '../../core/base/errors.ts';
 import type { PartitionName } from '../../core/base/partition-name.ts';
-import { abortable, deferred, LinkedAbortController } from '../../core/base/waiting.ts';
+import { abortable, LinkedAbortController } from '../../core/base/waiting.ts';
 import { partsOf } from '../../core/cluster/parts-of.ts';
 import { jobTimeOf } from '../../core/ports/ports.ts';
 import { findScheduleTopic, type QueueName } from './schedule-log.ts';
@@ -130,7 +130,7 @@ export class SchedulerElection {
     const topic = scheduleTopicOf(this.#of.queue);
     if (this.#health.state !== 'failing') this.#health = { state: 'standby', reason: '' };
     const term = new LinkedAbortController(this.#aborter);
-    const elected = deferred<void>();
+    const elected = Promise.withResolvers<void>();
     const deposed = new MoldauError('ABORTED', 'the worker is no longer the scheduler');
     const onLost = (lost: readonly PartitionName[]): void => {
       if (lost.some(isFirst)) term.abort(deposed);

@@ -2,7 +2,7 @@ import { type AbortSignalLike, NO_ERROR } from '@moldau/base';
 import { ShareApiService } from '@moldau/proto';
 import type { QueueDeclaration } from '../../admin/queues/queue-types.ts';
 import { MoldauError } from '../../core/base/errors.ts';
-import { abortable, backoffMs, deferred, delay, LinkedAbortController } from '../../core/base/waiting.ts';
+import { abortable, backoffMs, delay, LinkedAbortController } from '../../core/base/waiting.ts';
 import type { ClientParts } from '../../core/cluster/client-parts.ts';
 import type { KnownTopic } from '../../core/cluster/cluster-metadata.ts';
 import { leaderFailure } from '../../core/cluster/health.ts';
@@ -210,7 +210,7 @@ export class GroupStart {
   /** Resolves when the metadata has another topic or more partitions, or after the timeout. */
   async #waitForChange(known: KnownTopic | undefined, timeoutMs?: number): Promise<void> {
     const { metadata, ports } = this.#source;
-    const { promise, resolve } = deferred<void>();
+    const { promise, resolve } = Promise.withResolvers<void>();
     const check = (): void => {
       const topic = metadata.topic(this.#topic);
       if (topic?.topicId !== known?.topicId || (topic?.partitionCount ?? 0) > (known?.partitionCount ?? 0)) resolve();

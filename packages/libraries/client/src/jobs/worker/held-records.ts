@@ -11,7 +11,6 @@ import {
 } from '@moldau/base';
 import type { SharePush } from '@moldau/proto';
 import { MoldauError } from '../../core/base/errors.ts';
-import { type Deferred, deferred } from '../../core/base/waiting.ts';
 import type { ClientPorts } from '../../core/ports/ports.ts';
 import { Attempt } from './attempt.ts';
 import { ACCEPTED, losesRecords, type Outcome } from './share-stream.ts';
@@ -80,7 +79,7 @@ export interface HeldRecord extends SharedRecord {
   /** Time for which its start or its outcome has waited for a leader. A blocked event loop adds nothing to it. */
   waitedMs: number;
   /** Wakes the start that waits for the lock. */
-  changed: Deferred<void> | undefined;
+  changed: PromiseWithResolvers<void> | undefined;
 }
 
 interface Delivery {
@@ -210,7 +209,7 @@ export class HeldRecords {
     for (const peer of this.#events.peers)
       if (peer.isCatchingUp(nowMs)) return sleep(this.#ports.timers, CLAIM_RETRY_MS);
     if (isFresh(held.lock, nowMs)) return 'now';
-    held.changed ??= deferred();
+    held.changed ??= Promise.withResolvers();
     return held.changed.promise;
   }
 

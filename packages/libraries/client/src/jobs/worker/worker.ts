@@ -10,7 +10,7 @@ import {
   RunningHandlers,
 } from '../../core/base/closing.ts';
 import { errorText, MoldauError } from '../../core/base/errors.ts';
-import { type Deferred, deferred, within } from '../../core/base/waiting.ts';
+import { within } from '../../core/base/waiting.ts';
 import type { ClientParts } from '../../core/cluster/client-parts.ts';
 import { connectionHealth, type Health, health } from '../../core/cluster/health.ts';
 import {
@@ -91,11 +91,11 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
   readonly #deliveryLimit: DeliveryLimit;
   readonly #partitions: SharedPartitions;
   readonly #throttle: LogThrottle;
-  readonly #ready: Deferred<void> = deferred();
+  readonly #ready: PromiseWithResolvers<void> = Promise.withResolvers();
   readonly #removeSignal: () => void;
   readonly #onClosed: () => void;
   readonly #needsValue: boolean;
-  readonly #finished: Deferred<void> = deferred();
+  readonly #finished: PromiseWithResolvers<void> = Promise.withResolvers();
   readonly #held: HeldRecords;
   /** Records that arrived while all handlers were busy. Each broker has sent at most as many as were idle. */
   readonly #waiting: HeldRecord[] = [];
@@ -111,7 +111,7 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
   #exclusive = 0;
   #running = 0;
   /** Resolved when the last handler has ended, and when the last acknowledgement is answered. */
-  #settled: Deferred<void> = deferred();
+  #settled: PromiseWithResolvers<void> = Promise.withResolvers();
   readonly #handlers: RunningHandlers;
   readonly #closeLimit: CloseLimit;
   #isClosing = false;
@@ -359,7 +359,7 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
   }
 
   #nextSettled(): Promise<void> {
-    this.#settled = deferred();
+    this.#settled = Promise.withResolvers();
     return this.#settled.promise;
   }
 

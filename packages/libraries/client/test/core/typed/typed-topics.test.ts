@@ -1,4 +1,4 @@
-import { deferred, utf8Decode, utf8Encode } from '@moldau/base';
+import { utf8Decode, utf8Encode } from '@moldau/base';
 import { frame, unframe } from '@moldau/registry-client/framing';
 import { describe, expect, test } from 'vitest';
 import { withClosedObjects, withoutUnknown } from '../../../src/core/typed/closed-objects.ts';
@@ -72,7 +72,7 @@ describe('typed producer', () => {
 
   test('a validator that never answers, or that throws, fails only its record', async () => {
     const { cluster, client, texts } = setUp('never');
-    const waits = [deferred<void>().promise, Promise.reject(new Error('no database'))];
+    const waits = [Promise.withResolvers<void>().promise, Promise.reject(new Error('no database'))];
     const topic = defineTopic('t', { value: doubling((value) => waits[value]) });
     const producer = client.producer({ deliveryTimeoutMs: 1000 });
     const sent = Promise.allSettled([0, 1, 2].map((value) => producer.send(topic, { value })));
@@ -88,7 +88,7 @@ describe('typed producer', () => {
     const { cluster, client } = setUp('close');
     const producer = client.producer();
     const sent = Promise.allSettled([
-      producer.send(defineTopic('t', { value: doubling(() => deferred<void>().promise) }), { value: 1 }),
+      producer.send(defineTopic('t', { value: doubling(() => Promise.withResolvers<void>().promise) }), { value: 1 }),
     ]);
     await cluster.settle(producer.close({ timeoutMs: 100 }));
     expect(await sent).toMatchObject([{ reason: { code: 'CLOSED' } }]);

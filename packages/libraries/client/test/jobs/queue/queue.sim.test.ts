@@ -1,4 +1,4 @@
-import { deferred, type Ports, present } from '@moldau/base';
+import { type Ports, present } from '@moldau/base';
 import { unframe } from '@moldau/registry-client/framing';
 import {
   BROKER_IDS,
@@ -116,7 +116,7 @@ test.each([
     const workers: Worker<string, string>[] = [];
     const machine = clientMachine(world.world, name, (client) => {
       const handle = (job: RunningJob<string, string>): Promise<void> => {
-        const { promise, resolve } = deferred<void>();
+        const { promise, resolve } = Promise.withResolvers<void>();
         job.signal.addEventListener('abort', () => resolve());
         jobs.push(job);
         return promise;

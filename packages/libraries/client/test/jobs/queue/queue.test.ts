@@ -1,5 +1,5 @@
 import { once } from 'node:events';
-import { deferred, type LogFields, type Logger } from '@moldau/base';
+import type { LogFields, Logger } from '@moldau/base';
 import { type Cluster, startCluster } from '@moldau/testing';
 import { afterAll, afterEach, beforeAll, expect, expectTypeOf, test, vi } from 'vitest';
 import {
@@ -115,7 +115,7 @@ test('queue: a start applies or reports each difference, and does not resume', a
 test('queue: a handler can send a job while its client closes', async () => {
   const [first, next] = [defineQueue('first', { value }), defineQueue('next', { value })];
   const client = connect();
-  const [started, closing] = [deferred<void>(), deferred<void>()];
+  const [started, closing] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
   client.worker(first, {}, async ({ headers }) => {
     started.resolve();
     await closing.promise;
@@ -140,7 +140,7 @@ test('queue: the clock of the test cluster drives delays, timeouts and retries',
   const worker = client.worker(prepared, {}, async (job) => {
     jobs.push(job);
     // The first attempt returns without an error, and the second ignores its signal.
-    await (job.attempt === 1 ? once(job.signal, 'abort') : deferred().promise);
+    await (job.attempt === 1 ? once(job.signal, 'abort') : Promise.withResolvers().promise);
   });
   const isDelayed = async () => expect((await client.admin().describeQueues(['prepared']))[0]?.counts?.delayed).toBe(1);
   await client.queue(prepared).send('slow', { delay: '1h' });

@@ -1,11 +1,11 @@
 /** Reads a message of Protobuf as a schema of Connect. The fields of a oneof are optional fields of their message. */
 
-import { formatDecimal, NUMBER_LENGTH_MAX, unscaledFromBytes, unscaledToBytes } from '@moldau/base';
+import { DAY_MS, formatDecimal, NUMBER_LENGTH_MAX, unscaledFromBytes, unscaledToBytes } from '@moldau/base';
 import { ProtobufSchema, type ProtoField, type ProtoMessage, type ProtoType, type RawObject } from '@moldau/schemas';
 import { DataError } from '../../data/data-error.ts';
 import { decimalBytes, decimalText, floatOf } from '../../data/numbers.ts';
 import type { PrimitiveType, Schema, Value } from '../../data/schema.ts';
-import { DAY_MS, dateOf, timeSchema, timeToMs } from '../../data/time.ts';
+import { dateOf, timeSchema, timeToMs } from '../../data/time.ts';
 import { parseNode, readValue } from '../json-reader.ts';
 import {
   arrayMapping,

@@ -1,4 +1,4 @@
-import { counted, groupBy } from '@moldau/base';
+import { counted } from '@moldau/base';
 import { type RecoveryPlan, recoverLostQuorum } from '@moldau/server';
 import { ConfigError } from '@moldau/settings';
 import { CliError, EXIT } from '../../cli-error.ts';
@@ -172,7 +172,7 @@ function noteOf(node: RecoveryPlan['source'], { source, controllers }: RecoveryP
 }
 
 function notePartitions(context: Context, state: string, partitions: Partitions): void {
-  for (const [reason, all] of groupBy(partitions, (each) => each.reason || 'its logs are not compared yet')) {
+  for (const [reason, all] of Map.groupBy(partitions, (each) => each.reason || 'its logs are not compared yet')) {
     const more = all.length > NAMED_PARTITIONS_MAX ? ` and ${all.length - NAMED_PARTITIONS_MAX} more` : '';
     context.note(`${state}: ${all.slice(0, NAMED_PARTITIONS_MAX).map(keyOf).join(', ')}${more} (${reason})`);
   }

@@ -1,4 +1,4 @@
-import { base64Encode, groupBy, printable, utf8DecodeLossy } from '@moldau/base';
+import { base64Encode, printable, utf8DecodeLossy } from '@moldau/base';
 import type { ReplicaComparison, ReplicaDifference } from '@moldau/client';
 import { brokersText } from '@moldau/metadata';
 import type { Context } from '../../context.ts';
@@ -49,7 +49,9 @@ export function detailsOf(comparison: ReplicaComparison): string[] {
   return [
     ...examples.map(exampleText),
     ...(differenceCount > examples.length ? [`and ${differenceCount - examples.length} more`] : []),
-    ...[...groupBy(unknown, ({ reason }) => reason)].map(([reason, of]) => `not compared ${placesOf(of)}: ${reason}`),
+    ...[...Map.groupBy(unknown, ({ reason }) => reason)].map(
+      ([reason, of]) => `not compared ${placesOf(of)}: ${reason}`,
+    ),
     ...bucketLines(comparison),
   ].map((line) => `${keyOf(comparison)}: ${line}`);
 }
@@ -67,7 +69,7 @@ function bucketLines({ bucket, bucketUnknown }: ReplicaComparison): string[] {
 function exampleText({ kind, key, replicas }: ReplicaDifference): string {
   const none = { key: 'no value', record: 'no record', 'open-transaction': 'ended' }[kind];
   const some = { key: 'the value at', record: 'a record at', 'open-transaction': 'still open since' }[kind];
-  const versions = groupBy(replicas, ({ offset, checksum }) => {
+  const versions = Map.groupBy(replicas, ({ offset, checksum }) => {
     if (offset === null) return none;
     const isAmbiguous = replicas.some((other) => other.offset === offset && other.checksum !== checksum);
     return `${some} offset ${offset}${isAmbiguous ? ` with checksum ${checksum}` : ''}`;

@@ -1,5 +1,5 @@
 // The deleted topics that the bucket keeps.
-import { bytesText, counted, durationText, groupBy, printable } from '@moldau/base';
+import { bytesText, counted, durationText, printable } from '@moldau/base';
 import { type Admin, type DeletedTopic, MoldauError } from '@moldau/client';
 import { CliError, EXIT, explain, usageError } from '../../cli-error.ts';
 import type { Context } from '../../context.ts';
@@ -85,7 +85,7 @@ export function notKept(name: string, id: string | undefined): CliError {
 /** Returns lines that say whether the deletion of these topics can be undone, and for how long. */
 export async function undoLines(context: Context, admin: Admin, names: readonly string[]): Promise<string[]> {
   const keptMs = await keptTimes(context, admin, names);
-  const lines = groupBy(names, (name) => undoText(keptMs.get(name)));
+  const lines = Map.groupBy(names, (name) => undoText(keptMs.get(name)));
   return [...lines].map(([text, some]) => `deleting ${some.join(', ')} ${text}`);
 }
 

@@ -1,4 +1,3 @@
-import { groupBy } from '@moldau/base';
 import { rangeText } from '../../figure-table.ts';
 import { markdownOf, type Table } from '../../table.ts';
 import { compare, type FigureResult, type Results } from '../results.ts';
@@ -26,7 +25,7 @@ export function mainTable(results: Results): Table {
       ...columns((name) => cellsOf(figure, name, results.rounds)),
       goalsOf(figure),
     ]),
-    notes: [...groupBy(unsteady, ({ contestant }) => contestant)].map(
+    notes: [...Map.groupBy(unsteady, ({ contestant }) => contestant)].map(
       ([name, own]) =>
         `${name}: the warm-up ended before the load was steady, for ${own.map(({ row }) => `\`${row}\``).join(', ')}.`,
     ),

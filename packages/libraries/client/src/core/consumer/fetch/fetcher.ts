@@ -2,7 +2,7 @@ import { errorCodeFromNumber, NO_ERROR, type RpcCloseReason, type Timer } from '
 import type { DivergingEpoch, FetchPush, ReadReplica } from '@moldau/proto';
 import { cleanOffsetAfterRead, continuesHistory } from '@moldau/records';
 import { errorFromCall, errorFromWire, LogTruncatedError, MoldauError, rpcErrorOf } from '../../base/errors.ts';
-import { backoffMs, deferred } from '../../base/waiting.ts';
+import { backoffMs } from '../../base/waiting.ts';
 import type { Leader } from '../../cluster/cluster-metadata.ts';
 import { unreadReason } from '../../cluster/health.ts';
 import type { Isolation } from '../../cluster/isolation.ts';
@@ -157,7 +157,7 @@ export class Fetcher {
 
   /** Resolves when each of these readers has a position, has failed or is removed. */
   located(readers: readonly PartitionReader[]): Promise<void> {
-    const { promise, resolve } = deferred<void>();
+    const { promise, resolve } = Promise.withResolvers<void>();
     this.#locating.add({ readers, resolve });
     this.#tellLocated();
     return promise;

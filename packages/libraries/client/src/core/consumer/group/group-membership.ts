@@ -1,7 +1,7 @@
 import { type AbortSignalLike, PureAbortController, type Timer } from '@moldau/base';
 import { errorText, MoldauError } from '../../base/errors.ts';
 import type { PartitionName } from '../../base/partition-name.ts';
-import { abortable, deferred, LinkedAbortController, within } from '../../base/waiting.ts';
+import { abortable, LinkedAbortController, within } from '../../base/waiting.ts';
 import type { ClientParts } from '../../cluster/client-parts.ts';
 import type { CommittedOffset, OffsetAndMetadata } from '../../cluster/coordinator/committed-offset.ts';
 import { Coordinator } from '../../cluster/coordinator/coordinator.ts';
@@ -56,8 +56,8 @@ export class GroupMembership {
   readonly #topics: SubscribedTopics;
   readonly #aborter = new LinkedAbortController();
   #unsubscribe: (() => void) | undefined;
-  readonly #started = deferred<void>();
-  readonly #left = deferred<void>();
+  readonly #started = Promise.withResolvers<void>();
+  readonly #left = Promise.withResolvers<void>();
   /** Resolves when the coordinator was informed that this member leaves. */
   #leaving: Promise<void> = Promise.resolve();
   #failure: { readonly error: unknown } | undefined;

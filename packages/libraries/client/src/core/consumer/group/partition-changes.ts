@@ -1,6 +1,6 @@
 import { MoldauError } from '../../base/errors.ts';
 import { type PartitionName, partitionKey } from '../../base/partition-name.ts';
-import { type Deferred, deferred, delay, LinkedAbortController } from '../../base/waiting.ts';
+import { delay, LinkedAbortController } from '../../base/waiting.ts';
 import type { ClientParts } from '../../cluster/client-parts.ts';
 import type { Coordinator } from '../../cluster/coordinator/coordinator.ts';
 import type { AssignedReader } from '../fetch/carried-readers.ts';
@@ -44,7 +44,7 @@ export class PartitionChanges {
   /** Number of the latest change. Earlier ones are obsolete. */
   #number = 0;
   /** Set while a partition that is to be given up waits for the application. */
-  #returned: Deferred<void> | undefined;
+  #returned: PromiseWithResolvers<void> | undefined;
   #waits = true;
 
   constructor(source: ClientParts, settings: ClientGroupSettings, of: ChangeParts) {
@@ -140,7 +140,7 @@ export class PartitionChanges {
     const begun = going.filter((each) => !each.withheld);
     for (const reader of going) reader.withheld = true;
     while (this.#waits && going.some((reader) => readers.isProcessing(reader))) {
-      this.#returned = deferred();
+      this.#returned = Promise.withResolvers();
       await this.#returned.promise;
       if (isOver()) return;
     }

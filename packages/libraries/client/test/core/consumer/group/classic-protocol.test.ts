@@ -1,4 +1,4 @@
-import { deferred, errorNumber, present } from '@moldau/base';
+import { errorNumber, present } from '@moldau/base';
 import {
   ApiService,
   type JoinGroupRequest,
@@ -16,7 +16,7 @@ import type { MemberRequest, ProtocolParts } from '../../../../src/core/consumer
 
 // A coordinator stores a generation only with its assignment, so its successor may use the same number for other members.
 test('classic protocol: a leader that has joined again does not send the assignment of its earlier join', async () => {
-  const counts = deferred<ReadonlyMap<string, number>>();
+  const counts = Promise.withResolvers<ReadonlyMap<string, number>>();
   const synced: string[][] = [];
   let other = 'gone';
   const coordinator = {

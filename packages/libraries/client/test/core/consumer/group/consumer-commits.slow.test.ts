@@ -1,4 +1,4 @@
-import { deferred, type Ports, type Rpc, RpcError } from '@moldau/base';
+import { type Ports, type Rpc, RpcError } from '@moldau/base';
 import { ApiService } from '@moldau/proto';
 import {
   BROKER_IDS,
@@ -286,7 +286,7 @@ describe('commits of a loop', () => {
   test('a slow member joins again if its loop goes on before `onLost` has ended', () =>
     play(async (scene) => {
       await scene.write(['a']);
-      const lost = deferred<void>();
+      const lost = Promise.withResolvers<void>();
       const onLost = (): Promise<void> => {
         lost.resolve();
         return scene.sleep(1_000);
@@ -369,7 +369,7 @@ describe('commits of a loop', () => {
     play(async (scene) => {
       await scene.write(['a', 'b']);
       const host = `${scene.name}-producer`;
-      const booted = deferred<Ports>();
+      const booted = Promise.withResolvers<Ports>();
       clientMachine(world.world, host, (_, ports) => booted.resolve(ports)).start();
       const apart = new Scene(host, await booted.promise, 'grpc', 'classic');
       const [consumer, producer] = [scene.consumer(), apart.producer()];
