@@ -1,6 +1,6 @@
 /**
  * Builds the client's npm packages into its file. They are CommonJS and `require` modules of Node, which fails at run time
- * when esbuild puts them into an ES module. Decision 64 has the reasons.
+ * when esbuild puts them into an ES module. docs/decisions/README.md has the reasons.
  */
 import { readdirSync, readFileSync } from 'node:fs';
 import { isBuiltin } from 'node:module';

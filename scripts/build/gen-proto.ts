@@ -1,6 +1,6 @@
 // Writes packages/foundation/proto/src/gen from proto/: for each message an interface and its codec, based on protobufjs's wire
 // reader and writer, and for each service its methods. The result has plain interfaces, unions for oneofs and enums,
-// and checked 64-bit numbers, which protobufjs's own static code does not provide (decision 4).
+// and checked 64-bit numbers, which protobufjs's own static code does not provide.
 // Also writes the shape of each request, from which the simulator generates requests.
 import { mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';

@@ -92,5 +92,4 @@ export const LINES_MAX: readonly { readonly files: RegExp; readonly max: number;
     max: 40,
     why: 'write purpose, invariants and entry file; the rest belongs in docs/',
   },
-  { files: /^docs\/decisions\/\d/, max: 30, why: 'write context, choice, price, and what would change the decision' },
 ];

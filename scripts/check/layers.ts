@@ -9,7 +9,7 @@ export interface Layer {
   readonly npm: readonly string[];
   /** Packages of the workspace that only the tests may import, besides those of {@link TEST_LAYER}. */
   readonly tests?: readonly string[];
-  /** The compiler infers the types of the exports, because they follow from data (decision 14). */
+  /** The compiler infers the types of the exports, because they follow from data. */
   readonly inferred?: true;
   /** Compiled with the types of a browser instead of those of Node. */
   readonly browser?: true;

@@ -35,7 +35,7 @@ export class Checkout {
 export function checkPage(file: string, text: string, checkout: Checkout): string[] {
   const prose = text.replaceAll(/^```[\s\S]*?^```/gm, '');
   return [
-    ...checkTitle(file, text, prose),
+    ...checkTitle(text, prose),
     ...checkLinks(file, prose, checkout),
     ...checkPaths(file, prose, checkout),
     ...(file.startsWith('docs/guide/') ? checkGuide(file, text) : []),
@@ -72,14 +72,10 @@ function checkGuide(file: string, text: string): string[] {
   return errors;
 }
 
-function checkTitle(file: string, text: string, prose: string): string[] {
+function checkTitle(text: string, prose: string): string[] {
   const titles = prose.match(/^# .+$/gm) ?? [];
-  if (titles.length !== 1 || !text.startsWith('# ')) {
-    return [`has ${titles.length} lines "# Title": write one, as the first line`];
-  }
-  const [, number] = /^docs\/decisions\/0*(\d+)-/.exec(file) ?? [];
-  if (number === undefined || text.startsWith(`# ${number}. `)) return [];
-  return [`is decision ${number}: its title must begin with "# ${number}. "`];
+  if (titles.length === 1 && text.startsWith('# ')) return [];
+  return [`has ${titles.length} lines "# Title": write one, as the first line`];
 }
 
 function checkLinks(file: string, prose: string, checkout: Checkout): string[] {

@@ -8,7 +8,6 @@ import process from 'node:process';
 import { packageFolders } from '../build/packages.ts';
 import { BANS, LINES_MAX } from './bans.ts';
 import { findCircle } from './circles.ts';
-import { DECISIONS_INDEX, Decisions, LIBRARIES_TABLE } from './decisions.ts';
 import {
   EXPORTS,
   FOLDERS,
@@ -19,6 +18,7 @@ import {
   ONLY_IN,
   TEST_LAYER,
 } from './layers.ts';
+import { LIBRARIES_TABLE, listedLibraries } from './libraries.ts';
 import { checkFolderList, checkPackageTable } from './listings.ts';
 import { Checkout, checkIndex, checkPage, INDEX } from './pages.ts';
 import { checkPaths, type Entry } from './portable-paths.ts';
@@ -61,14 +61,13 @@ export function tidy(root: string): Finding[] {
   const folders = [...packages.values()];
   const checkout = new Checkout(all);
   const read = (file: string): string => readFileSync(path.join(root, file), 'utf8');
-  const decisions = new Decisions({ index: read(DECISIONS_INDEX), table: read(LIBRARIES_TABLE) });
   return [
     ...checkPaths(entries),
     ...checkLooseFiles(entries.map(({ file }) => file)),
-    ...files.flatMap((file) => checkText(file, read(file), checkout, decisions)),
+    ...files.flatMap((file) => checkText(file, read(file), checkout)),
     ...folders.flatMap((folder) => checkPackage(root, folder, packages, files)),
     ...checkRootReferences(root, folders),
-    ...checkLibraries(root, folders, decisions),
+    ...checkLibraries(root, folders, listedLibraries(read(LIBRARIES_TABLE))),
     ...checkListings(root, folders, all),
     ...(files.includes('biome.json') ? checkLintExemptions(root, folders) : []),
   ];
@@ -83,7 +82,7 @@ function listEntries(root: string, folder: string): Entry[] {
   });
 }
 
-function checkText(file: string, text: string, checkout: Checkout, decisions: Decisions): Finding[] {
+function checkText(file: string, text: string, checkout: Checkout): Finding[] {
   const lines = text.trimEnd().split('\n');
   const findings = BANS.filter(({ files }) => files.test(file)).flatMap(({ pattern, message }) =>
     lines.flatMap((line, index) => (pattern.test(line) ? [{ file, message: `line ${index + 1}: ${message}` }] : [])),
@@ -96,7 +95,6 @@ function checkText(file: string, text: string, checkout: Checkout, decisions: De
   if (file.endsWith('.md')) {
     findings.push(...checkPage(file, text, checkout).map((message) => ({ file, message })));
   }
-  findings.push(...decisions.check(file, text).map((message) => ({ file, message })));
   return [...findings, ...checkImports(file, text)];
 }
 
@@ -283,12 +281,12 @@ function checkRootReferences(root: string, folders: readonly string[]): Finding[
 }
 
 /** Checks that the table of libraries has each package from npm. */
-function checkLibraries(root: string, folders: readonly string[], decisions: Decisions): Finding[] {
+function checkLibraries(root: string, folders: readonly string[], listed: readonly string[]): Finding[] {
   return folders.flatMap((folder) => {
     const file = `${folder}/package.json`;
     const { dependencies = {}, devDependencies = {} } = readJson<PackageJson>(root, file);
     return Object.keys({ ...dependencies, ...devDependencies })
-      .filter((dependency) => !dependency.startsWith(SCOPE) && !decisions.hasLibrary(dependency))
+      .filter((dependency) => !dependency.startsWith(SCOPE) && !listed.includes(dependency))
       .map((dependency) => ({ file, message: `${dependency} has no reason in ${LIBRARIES_TABLE}: add a row` }));
   });
 }

@@ -28,9 +28,7 @@ const architecture = (...rows: string[]): string =>
 /** A tree without findings: base, and raft, which imports it. */
 const TIDY: Readonly<Record<string, string>> = {
   'README.md': '# Title\n\n```sh\n# no title\n```\n',
-  'docs/decisions/0001-tools.md': '# 1. Tools\n\nDecision 1 rests on decision 2.\n',
-  'docs/decisions/README.md': '# Decisions\n\n- [Libraries](libraries.md)\n- [1. Tools](0001-tools.md#1-tools)\n',
-  'docs/decisions/libraries.md': '# Libraries\n\n| 2 | `vitest`, `lodash` | tests | speed | `fast-check` |\n',
+  'docs/decisions/libraries.md': '# Libraries\n\n| `vitest`, `lodash` | tests | speed | `fast-check` |\n',
   'tsconfig.json': references('packages/foundation/base', 'packages/cluster/raft', './tsconfig.tests.json'),
   'packages/foundation/base/package.json': manifest(),
   'packages/foundation/base/tsconfig.json': tsconfig('node'),
@@ -243,7 +241,6 @@ const UNTIDY: readonly [string, Readonly<Record<string, string>>, RegExp][] = [
   ],
   ['a path that is too long for Windows', { [`${'x'.repeat(150)}.log`]: '' }, /154 characters/],
   ['a long package README', { 'packages/cluster/raft/README.md': `# Raft\n${'x\n'.repeat(40)}` }, /41 lines/],
-  ['a long decision', { 'docs/decisions/0001-tools.md': `# 1. X\n${'x\n'.repeat(30)}` }, /31 lines/],
   [
     'an import that leaves its package',
     { 'packages/cluster/raft/src/x.ts': "import '../../base/src/index.ts';\n" },
@@ -304,9 +301,6 @@ const UNTIDY: readonly [string, Readonly<Record<string, string>>, RegExp][] = [
     },
     /fast-check has no reason/,
   ],
-  ['a decision with a malformed title', { 'docs/decisions/0001-tools.md': '# 0001: X\n' }, /begin with "# 1\. "/],
-  ['a decision that its index lacks', { 'docs/decisions/0003-x.md': '# 3. X\n' }, /is not in docs\/decisions\/README/],
-  ['a citation of an unknown decision', { 'scripts/check/x.ts': '// See decision 3.\n' }, /cites decision 3, which/],
   [
     'an exception from a strict rule',
     { 'packages/cluster/broker/src/x.ts': `// biome-${'ignore'} lint/style/noRestrictedImports: just this once\n` },

@@ -1,6 +1,6 @@
 /**
  * The ticks of a cron expression. croner parses it, searches the calendar and tells the local time of a zone. This file
- * decides what happens when the clocks change (decision 106):
+ * decides what happens when the clocks change:
  *
  * - A fixed time (no `*` or `/` in second, minute and hour) that is skipped ticks at the change. One that is repeated ticks
  *   the first time.

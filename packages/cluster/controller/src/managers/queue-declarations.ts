@@ -1,4 +1,4 @@
-/** Stores and ends the declarations of queues (decision 119). */
+/** Stores and ends the declarations of queues (docs/design/queues.md#declarations). */
 import { QUEUE_RULE_RANGES, RequestError, requiredLevel, topicNameProblem } from '@moldau/base';
 import {
   allowsQueueRecords,

@@ -15,7 +15,7 @@ export class PatternError extends Error {
 
 /**
  * Compiles a regular expression of a client, in the syntax of RE2. The result tells whether it matches a whole name. The
- * engine takes linear time for every expression (decision 22). It keeps up to 8 MiB of states, so do not store the
+ * engine takes linear time for every expression. It keeps up to 8 MiB of states, so do not store the
  * result.
  *
  * @throws PatternError

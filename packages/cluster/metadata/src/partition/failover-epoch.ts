@@ -2,7 +2,7 @@ import type { LeaderEpoch, ProducerId } from '@moldau/base';
 
 // Clients that move from the source of a mirror to its target bring the source's leader epochs and producer ids. The
 // target must continue above both, though the source may be gone. So it takes them from the time of the failover:
-// the failover epoch is the number of seconds since 2020, and each second has a range of producer ids (decision 103).
+// the failover epoch is the number of seconds since 2020, and each second has a range of producer ids.
 
 /** 2020-01-01 in Unix ms. */
 const ORIGIN_MS = 1_577_836_800_000;

@@ -1,4 +1,4 @@
-/** Decides from the environment which proxy a request takes. Decision 53 gives the reasons. */
+/** Decides from the environment which proxy a request takes. docs/decisions/README.md gives the reasons. */
 import { BlockList, isIP } from 'node:net';
 import { isLoopback } from '@moldau/base';
 import { hostOfUrl, portOfUrl } from './url-address.ts';

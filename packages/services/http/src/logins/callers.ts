@@ -124,7 +124,7 @@ export class Callers {
     return await this.#serve(c, () => this.#guarded(c, login));
   }
 
-  /** Like {@link logIn}, for a login that the server has kept in a session. No guesser can hold it up. */
+  /** Like {@link logIn}, for a login that the server has kept in a session. Others' failed logins do not delay it. */
   async resume(c: HttpContext, login: KeptLogin | undefined): Promise<Caller> {
     const current = await currentLogin(login);
     return await this.#serve(c, async () => {

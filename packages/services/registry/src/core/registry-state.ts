@@ -54,7 +54,7 @@ export interface Plan<T> {
   readonly result: T;
 }
 
-/** Versions by a key that several may share. */
+/** Maps a key to all schema versions that have it. */
 class Index {
   readonly #sets = new Map<string, Set<Version>>();
 
@@ -182,7 +182,7 @@ export class RegistryState {
     return { subjects: this.#subjects.size, versions: this.#versionCount };
   }
 
-  /** Whether the next write is the first after a takeover, and must record it (decision 74). */
+  /** Whether the next write is the first after a takeover, and must record it. */
   get needsTakeoverRecord(): boolean {
     return this.#seen.foreign && !this.#seen.own && !this.#seen.takeover;
   }

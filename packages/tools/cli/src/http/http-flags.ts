@@ -1,7 +1,7 @@
 import type { CliCommand } from '../cli-command.ts';
 import { collect } from '../input/option-values.ts';
 
-/** The options of every HTTP server. `commands/http-server.ts` reads them. */
+/** The options of every HTTP server. `http-server.ts` reads them. */
 export interface HttpFlags {
   readonly listen?: string;
   readonly cert?: string;

@@ -1,7 +1,7 @@
 /**
  * Cuts lines into cells as RFC 4180 does. A quoted cell may contain separators and line ends, and two quotes stand for
  * one. A quote within another cell is text, as spreadsheets read it. Each row is complete with its last line, so a
- * command can follow a growing file (decision 67).
+ * command can follow a growing file.
  */
 import { usageError } from '../cli-error.ts';
 

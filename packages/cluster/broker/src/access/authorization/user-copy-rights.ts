@@ -14,7 +14,7 @@ export interface UserCopyCaller extends Caller {
 
 const NONE: ReadonlySet<string> = new Set();
 
-/** Decides who may copy the keys of users. Only the broker's settings give that right (decision 100). */
+/** Decides who may copy the keys of users. Only the broker's settings give that right (docs/design/mirror.md). */
 export class UserCopyRights {
   readonly #authorizer: Authorizer;
   readonly #settings: UserCopySettings;

@@ -31,7 +31,7 @@ import { awaitRetry, explainRejection, overtakingRejection, verifyDuplicate } fr
 //   wait     With acks=all, the response waits for the replicas.
 //
 // If admission takes longer than the turn, the leadership and the transaction are checked again before the append.
-// Before the first batch of a transaction, the coordinator is asked: see coordinator/transaction-partitions.ts.
+// Before the first batch of a transaction, the coordinator is asked: see ../transactions/transaction-starts.ts.
 
 /**
  * Memory of a waiting batch in addition to its bytes: its entries in the log's tail, in the journal's queue, and here.

@@ -47,7 +47,10 @@ export async function summarizeReplica(
     );
   const checkInSync = (): void => {
     if (replica.role !== role || replica.log !== log || replica.isChanging || !replica.servesReads('any replica'))
-      throw new RequestError('NOT_LEADER_OR_FOLLOWER', 'the replica is not in sync');
+      throw new RequestError(
+        'NOT_LEADER_OR_FOLLOWER',
+        `the replica of ${replica.topic}-${replica.partition} on broker ${context.nodeId} is not in sync`,
+      );
   };
   checkInSync();
   if (fromBucket && role.kind !== 'leader')

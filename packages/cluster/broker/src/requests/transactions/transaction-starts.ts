@@ -5,7 +5,8 @@ import type { Partition } from '../../partitions/partition.ts';
 import { type ProduceRejection, produceError } from '../produce/record-rules.ts';
 import type { RequestContext } from '../request-context.ts';
 
-// Transactional batches of producers wait for the coordinator as coordinator/transaction-partitions.ts describes.
+// Transactional batches of producers wait for the coordinator as @moldau/coordinators describes in
+// src/runtime/transaction-partitions.ts.
 
 /** First version of Produce that adds the partition to the transaction. Earlier producers have added it on their own. */
 const ADDING_VERSION = 12;

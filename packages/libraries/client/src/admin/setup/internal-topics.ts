@@ -1,6 +1,6 @@
 /**
  * Creates the topics that a library or a service keeps for itself. Managed services allow only some configs, and say so
- * in their own words or not at all. So no message is parsed: the cluster is asked about each config (decision 113).
+ * in their own words or not at all. So no message is parsed: the cluster is asked about each config.
  */
 
 import type { Logger } from '@moldau/base';

@@ -1,4 +1,4 @@
-/** The queue that a worker on a topic implies with its options (decision 62). */
+/** The queue that a worker on a topic implies with its options (docs/design/queues.md#declarations). */
 
 import { type AbortSignalLike, topicNameProblem } from '@moldau/base';
 import type { QueueDeclaration } from '../../admin/queues/queue-types.ts';

@@ -9,7 +9,7 @@ import { leaderFailure } from '../../core/cluster/health.ts';
 import { askLeaders } from '../../core/cluster/leader-calls.ts';
 import { GroupConfigs } from './group-configs.ts';
 
-// A worker reads a topic only when its queue is set up there (decision 62), because the first read fixes where a group
+// A worker reads a topic only when its queue is set up there, because the first read fixes where a group
 // starts. A topic that was created again, and that of another cluster, need a setup of their own.
 
 /** How a worker gets its queue. */
