@@ -99,7 +99,7 @@ test('debug bundle: it describes a locked node, and has neither its secrets nor 
     ['cluster/groups.jsonl', '"lag":1'],
     ['cluster/health.jsonl', 'under-replicated'],
     [`${pages}/metrics.txt`, 'process_start_time_seconds'],
-    [`${pages}/version.txt`, 'metadata.version 19, supported 1 to 19'],
+    [`${pages}/version.txt`, 'metadata.version 19, supported 18 to 19'],
     [`${pages}/readyz.txt`, '[+] in-sync'],
     ['node/settings.jsonl', '"name":"delegation.token.secret.key","value":"(hidden)"'],
     ['node/files.jsonl', path.join(directory, 'log')],

@@ -1,10 +1,11 @@
 import { type AbortSignalLike, abortable, assert, DiskError, type Ports, RequestError, RpcError } from '@moldau/base';
 import { LOG_DIRECTORY_CONFIG_DEFAULT, LogDirectory } from '@moldau/log';
-import { MetadataStore } from '@moldau/metadata';
+import { MetadataStore, oldLevelOf } from '@moldau/metadata';
 import { Broker } from './broker.ts';
 import type { BrokerConfig } from './config.ts';
 import { ControllerLink } from './controller-link/controller-link.ts';
 import { loadRecoveryNotes } from './lifecycle/quorum-recovery.ts';
+import { awaitConversion } from './old-formats/await-conversion.ts';
 import { DataDirectories, type OpenDirectory } from './partitions/directories/data-directories.ts';
 import { DirectoryRoster } from './partitions/directories/directory-roster.ts';
 import { MoveLedger } from './partitions/directories/move-ledger.ts';
@@ -15,7 +16,7 @@ import { DiskWatch } from './sick-parts/disk-watch.ts';
  * Starts a broker: opens the data directories, listens, and begins the registration. Resolves when the broker listens.
  * It serves clients once {@link Broker.health} reports that it is ready.
  *
- * @param stop ends the wait of a new broker for the id of its cluster, with an RpcError
+ * @param stop ends the wait for the active controller of a broker whose metadata is empty or below level 18, with an RpcError
  * @throws ListenError when the listen address is not available; DiskError; DirectoryRejectedError, or RequestError with
  *   code INCONSISTENT_CLUSTER_ID, when a directory belongs to another cluster
  */
@@ -36,17 +37,19 @@ export async function start(ports: Ports, config: BrokerConfig, stop?: AbortSign
     const store = new MetadataStore(keyValues);
     const image = await withAdvice(store.load());
     let clusterId = config.clusterId ?? image.clusterId;
-    if (clusterId === '') {
-      logger.info('waiting for the active controller', { controllers: link.addresses });
-      const stopped = (): Error => new RpcError({ code: 'cancelled', message: 'the broker is closing' });
-      ({ clusterId } = await abortable(link.find(), stop, stopped));
-    }
     if (image.clusterId !== '' && image.clusterId !== clusterId) {
       const found = `${config.metadataDirectory} holds metadata of cluster ${image.clusterId}`;
       throw new RequestError(
         'INCONSISTENT_CLUSTER_ID',
         `${found}, but this broker belongs to cluster ${clusterId}: use another directory`,
       );
+    }
+    if (image.clusterId === '' || oldLevelOf(image) !== undefined) {
+      logger.info('waiting for the active controller', { controllers: link.addresses });
+      link.requireHistoryOf(() => image);
+      const stopped = (): Error => new RpcError({ code: 'cancelled', message: 'the broker is closing' });
+      const controller = await abortable(awaitConversion(ports, logger, link, config.nodeId), stop, stopped);
+      clusterId ||= controller.clusterId;
     }
     let broker: Broker | undefined;
     const roster = await withAdvice(DirectoryRoster.open(keyValues));

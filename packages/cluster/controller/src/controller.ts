@@ -1,5 +1,5 @@
 import type { DirectoryId, MetricsSource, Ports, RpcListener } from '@moldau/base';
-import { type ClusterImage, SUPPORTED_FEATURES } from '@moldau/metadata';
+import { type ClusterImage, conversionAdvice, oldLevelOf, SUPPORTED_FEATURES } from '@moldau/metadata';
 import type { MayStopResponse } from '@moldau/proto';
 import { type ControllerConfig, controllerTimes, type InitialVoter } from './config.ts';
 import { checkInitialConfigs } from './managers/features.ts';
@@ -145,13 +145,18 @@ function addresses(
 function health(controller: QuorumController, quorum: QuorumNode): ControllerHealth[] {
   const { leaderId, commitIndex, term } = quorum.state;
   const { offset, clusterId } = controller.committed;
+  const oldLevel = oldLevelOf(controller.committed);
   return [
     {
       name: 'quorum',
       ok: leaderId >= 0,
       detail: leaderId >= 0 ? `node ${leaderId} leads term ${term}` : leaderless(quorum),
     },
-    { name: 'metadata', ok: clusterId !== '' && offset >= commitIndex, detail: `applied ${offset} of ${commitIndex}` },
+    {
+      name: 'metadata',
+      ok: clusterId !== '' && offset >= commitIndex && oldLevel === undefined,
+      detail: oldLevel === undefined ? `applied ${offset} of ${commitIndex}` : conversionAdvice(oldLevel),
+    },
   ];
 }
 

@@ -20,10 +20,12 @@ import {
   type ClusterDelta,
   type ClusterImage,
   compareHistories,
+  conversionAdvice,
   historyOf,
   historyRefusal,
   isHistoryNote,
   isUncleanElection,
+  oldLevelOf,
 } from '@moldau/metadata';
 import type {
   ClusterProblem,
@@ -46,6 +48,7 @@ import { foundCluster } from './managers/features.ts';
 import { CommittedLog } from './metadata-feed/committed-log.ts';
 import { MetadataFeed } from './metadata-feed/metadata-feed.ts';
 import { type MetadataReactions, MetadataWriter } from './metadata-writer.ts';
+import { Conversion } from './old-formats/index.ts';
 import type { ElectionCause } from './quorum-node.ts';
 import { LogElections } from './recovery/log-elections.ts';
 import { Absences } from './repair/absences.ts';
@@ -96,6 +99,8 @@ export class QuorumController implements MetadataReactions, WatchedCluster {
   readonly #times: ControllerTimes;
   readonly #feeds = new Set<MetadataFeed>();
   #idleTimer: Timer | undefined;
+  #conversion: Conversion | undefined;
+  #isOldLevelLogged = false;
   #watch: BrokerWatch | undefined;
   #stops: StopReservations | undefined;
   #balancer: Balancer | undefined;
@@ -181,6 +186,16 @@ export class QuorumController implements MetadataReactions, WatchedCluster {
     return this.leaderId !== NO_LEADER;
   }
 
+  /** Undefined unless this node is the active controller, and has old metadata to convert. */
+  get conversion(): Conversion | undefined {
+    return this.#conversion;
+  }
+
+  /** Whether this node is the active controller, and has no old metadata to convert. */
+  get isConverted(): boolean {
+    return this.writer.leading && this.#conversion === undefined;
+  }
+
   get clusterId(): ClusterId {
     return this.writer.clusterId ?? '';
   }
@@ -226,19 +241,26 @@ export class QuorumController implements MetadataReactions, WatchedCluster {
     return { ...this.#counts, feeds: this.#feeds.size };
   }
 
+  /** @throws RequestError unless this node is the active controller, and serves requests */
+  requireActive(): void {
+    if (!this.isConverted) throw this.#conversion?.refusal() ?? this.writer.notController();
+  }
+
   /** @throws RequestError see {@link MetadataWriter.submit} */
   submit<Response>(
     decide: (image: ClusterImage, context: DecisionContext) => Decision<Response>,
     cause?: BatchCause,
   ): Promise<Response> {
+    if (this.#conversion !== undefined) return Promise.reject(this.#conversion.refusal());
     return this.writer.submit((image) => decide(image, this.context), cause);
   }
 
   heartbeats(stream: RpcStream<HeartbeatResponse>): RpcStreamEvents<HeartbeatRequest> {
     return {
       onMessage: (request) => {
-        if (this.#watch !== undefined && this.refusalOf(request.history) === undefined)
-          this.#watch.heartbeat(stream, request);
+        const receiver = this.#watch ?? this.#conversion;
+        if (receiver !== undefined && this.refusalOf(request.history) === undefined)
+          receiver.heartbeat(stream, request);
         else {
           stream.send(rejection('NOT_CONTROLLER', request.sequence, this));
           stream.close();
@@ -295,6 +317,20 @@ export class QuorumController implements MetadataReactions, WatchedCluster {
       this.starting.founded(this.#ports.clock.nowMs());
       this.#write(foundCluster(this.writer.clusterId, this.#config.initialConfigs ?? new Map<string, string>()));
     }
+    if (oldLevelOf(this.committed) === undefined) this.#serve();
+    else this.#convertAndServe().catch(this.#ports.stopProcess);
+  }
+
+  async #convertAndServe(): Promise<void> {
+    const conversion = new Conversion(this.#ports, this.#times, this);
+    this.#conversion = conversion;
+    await conversion.run();
+    if (this.#conversion !== conversion) return;
+    this.#conversion = undefined;
+    this.#serve();
+  }
+
+  #serve(): void {
     this.#watch = new BrokerWatch(this.#ports, this.#times, this);
     this.#stops = new StopReservations(this.#ports, this.#times.stopReservationMs, {
       projected: () => this.projected,
@@ -338,6 +374,8 @@ export class QuorumController implements MetadataReactions, WatchedCluster {
 
   #endTerm(): void {
     this.timeline.endWaits();
+    this.#conversion?.end();
+    this.#conversion = undefined;
     this.#stops?.end();
     this.#stops = undefined;
     this.#balancer?.end();
@@ -399,10 +437,20 @@ export class QuorumController implements MetadataReactions, WatchedCluster {
     });
   }
 
+  /** Tells an operator who upgrades node by node, while another controller is active. */
+  #logOldLevel(): void {
+    const level = oldLevelOf(this.committed);
+    if (level === undefined || this.#isOldLevelLogged || !this.inContact || this.writer.leading) return;
+    if (!this.writer.quorum.isCaughtUp) return;
+    this.#isOldLevelLogged = true;
+    this.#ports.logger.warn('the metadata is not converted yet', { advice: conversionAdvice(level) });
+  }
+
   #idleAfter(): void {
     this.#idleTimer = this.#ports.timers.after(FEED_IDLE_MS, () => {
       for (const feed of this.#feeds) feed.pump(true);
       this.timeline.load.tick(FEED_IDLE_MS);
+      this.#logOldLevel();
       this.#idleAfter();
     });
   }

@@ -35,6 +35,7 @@ import { alterTeams } from './managers/teams.ts';
 import { confirmKeeper, resetStore } from './managers/tiers.ts';
 import { createPartitions, deleteTopics } from './managers/topics.ts';
 import { importUsers } from './managers/user-imports.ts';
+import { withConvertedPoint } from './old-formats/index.ts';
 import type { QuorumController } from './quorum-controller.ts';
 import type { QuorumNode } from './quorum-node.ts';
 import { answerMayStop } from './stops/may-stop.ts';
@@ -107,13 +108,15 @@ export function controllerHandlers(
     decided(service.electLeaders, electLeaders, ({ unclean }) =>
       requested(unclean ? 'an unclean election' : 'the preferred leader'),
     ),
-    unaryHandler(service.describeFeatures, async () => {
-      requireLeading(controller);
+    unaryHandler(service.describeFeatures, async (_, { clientId }) => {
+      const waitingId = /^waiting-broker-(\d+)$/.exec(clientId)?.[1];
+      if (waitingId !== undefined) controller.conversion?.brokerWaits(Number(waitingId));
+      controller.requireActive();
       const voters = await quorum.voterFeatures();
       return controller.submit((image) => ({ records: [], respond: () => describeFeatures(image, voters) }));
     }),
     unaryHandler(service.updateFeatures, async (request) => {
-      requireLeading(controller);
+      controller.requireActive();
       const voters = await quorum.voterFeatures();
       return controller.submit((image) => updateFeatures(image, request, voters));
     }),
@@ -128,7 +131,9 @@ export function controllerHandlers(
     decided(service.openStore, (image, _request, context) => openStore(image, context)),
     decided(service.createFromHeads, createFromHeads),
     decided(service.beginRestore, beginRestore, () => requested('a restore')),
-    decided(service.continueRestore, continueRestore),
+    decided(service.continueRestore, (image, request) =>
+      withConvertedPoint(image, request, continueRestore(image, request)),
+    ),
     decided(service.createAcls, guarded(createAcls)),
     decided(service.deleteAcls, guarded(deleteAcls)),
     decided(service.createDelegationToken, (image, request, { random }) =>
@@ -144,10 +149,10 @@ export function controllerHandlers(
         ...controller.zoneProblems,
         ...(controller.elections?.problems ?? []),
       ],
-      () => requireLeading(controller),
+      () => controller.requireActive(),
     ),
     unaryHandler(RecoveryService.listUnelected, async () => {
-      requireLeading(controller);
+      controller.requireActive();
       return { partitions: controller.elections?.list() ?? [] };
     }),
     streamHandler(service.heartbeat, (stream) => controller.heartbeats(stream)),
@@ -160,20 +165,16 @@ export function controllerHandlers(
     }),
     unaryHandler(service.listVisitors, async () => ({ brokerIds: controller.visitors.list(ports.clock.nowMs()) })),
     unaryHandler(service.addVoter, async (voter) => {
-      requireLeading(controller);
+      controller.requireActive();
       await controller.voters.add(voter);
       return {};
     }),
     unaryHandler(service.removeVoter, async (voter) => {
-      requireLeading(controller);
+      controller.requireActive();
       await controller.voters.remove(voter);
       return {};
     }),
   ];
-}
-
-function requireLeading(controller: QuorumController): void {
-  if (!controller.writer.leading) throw controller.writer.notController();
 }
 
 function describeQuorum(controller: QuorumController, quorum: QuorumNode): DescribeQuorumResponse {
@@ -200,6 +201,7 @@ function describeQuorum(controller: QuorumController, quorum: QuorumNode): Descr
     voters: voters.map(describe),
     observers: followers.filter(({ voter }) => !voter).map(({ replica }) => describe(replica)),
     nodeId: controller.controllerId,
+    isConverted: controller.isConverted,
     history: leaderId === controller.controllerId ? historyOf(controller.projected) : undefined,
   };
 }

@@ -1,12 +1,5 @@
 import { errorCodeFromNumber, NO_ERROR } from '@moldau/base';
-import {
-  type ClusterImage,
-  configResourceKey,
-  isOrphanedSave,
-  partitionOf,
-  topicByName,
-  topicConfig,
-} from '@moldau/metadata';
+import { type ClusterImage, configResourceKey, partitionOf, topicByName, topicConfig } from '@moldau/metadata';
 import { AlteredResource, ConfigChange, type MetadataRecord, type NewTopic, type Outcome } from '@moldau/proto';
 import { describe, expect, test } from 'vitest';
 import { fenceBroker, registerBroker, unfenceBroker, unregisterBroker } from '../src/managers/brokers.ts';
@@ -706,50 +699,6 @@ test('feature levels: a level rises when all nodes support it, and never falls',
   expect(rejected(() => update(2, 2, 2, undefined)).message).toMatch(/Controller 13 does not answer/);
   expect(rejected(() => update(2, 2, 2, 2)).message).toMatch(/Broker 1 does not support/);
   expect(rejected(() => update(0, 1, 1, 1)).code).toBe('INVALID_UPDATE_VERSION');
-});
-
-test('feature levels: with level 6 of metadata.version, existing internal topics become compacted', () => {
-  const features = [{ name: 'metadata.version', minLevel: 1, maxLevel: 6 }];
-  const level = (name: string, value: number): MetadataRecord[] => [
-    { record: { kind: 'featureLevel', value: { name, level: value } } },
-  ];
-  const topic = { topicId: 'AAAAAAAAAAAAAAAAAAAAAQ', name: '__consumer_offsets' };
-  const image = [1, 2, 3].reduce(
-    (before, id) =>
-      apply(before, [
-        { record: { kind: 'registerBroker', value: registration(id, { incarnationId: `newer-${id}`, features }) } },
-      ]),
-    apply(cluster(), [{ record: { kind: 'topic', value: topic } }, ...level('metadata.version', 5)]),
-  );
-  const request = { name: 'metadata.version', level: 6, validateOnly: false };
-  const after = apply(image, updateFeatures(image, request, [{ nodeId: 11, features }]).records);
-  expect(topicConfig(image, topic.name).isCompacted).toBe(false);
-  expect(topicConfig(after, topic.name).isCompacted).toBe(true);
-  expect(topicConfig(after, 'prices').isCompacted).toBe(false);
-});
-
-test('feature levels: level 18 of metadata.version marks the saved topics whose original is deleted', () => {
-  const names = ['__failback.1.gone', '__failback.1.here', 'here'];
-  const features = [{ name: 'metadata.version', minLevel: 1, maxLevel: 18 }];
-  const image = apply(cluster(), [
-    ...[1, 2, 3].map(
-      (id): MetadataRecord => ({
-        record: { kind: 'registerBroker', value: registration(id, { incarnationId: `newer-${id}`, features }) },
-      }),
-    ),
-    ...names.map(
-      (name, at): MetadataRecord => ({
-        record: { kind: 'topic', value: { topicId: `${at}AAAAAAAAAAAAAAAAAAAAQ`, name } },
-      }),
-    ),
-    { record: { kind: 'featureLevel', value: { name: 'metadata.version', level: 17 } } },
-  ]);
-  const request = { name: 'metadata.version', level: 18, validateOnly: false };
-  const { records } = updateFeatures(image, request, [{ nodeId: 11, features }]);
-  const value = { resourceType: 'topic', resourceName: names[0], name: 'mirror.original.deleted', value: 'true' };
-  expect(records).toContainEqual({ record: { kind: 'config', value } });
-  const after = apply(image, records);
-  expect(names.map((name) => isOrphanedSave(after, name))).toEqual([true, false, false]);
 });
 
 test('producer ids: blocks never overlap', () => {

@@ -21,9 +21,9 @@ import {
 import { expect, test } from 'vitest';
 import { alterConfigs } from '../src/managers/configs.ts';
 import type { Decision } from '../src/managers/decision.ts';
-import { updateFeatures } from '../src/managers/features.ts';
 import { deleteQueue, storeQueue } from '../src/managers/queue-declarations.ts';
 import { createTopics } from '../src/managers/topics.ts';
+import { conversionBatch } from '../src/old-formats/converted-records.ts';
 import { apply, cluster, context } from './images.ts';
 
 const RULES = { isOrderedByKey: true, deliveries: 8, rateLimit: 10, maxBytes: 500, deadLetterTopic: 'dlq.q' };
@@ -75,9 +75,7 @@ class Scene {
   }
 
   raise(): this {
-    // Without brokers, none can be too old.
-    const request = { name: 'metadata.version', level: 18, validateOnly: false };
-    this.#take(updateFeatures({ ...this.image, brokers: new Map() }, request, []));
+    this.image = apply(this.image, conversionBatch(this.image));
     return this;
   }
 

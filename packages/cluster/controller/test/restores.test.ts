@@ -80,9 +80,11 @@ test('restore: nobody else creates or deletes topics until its last step, or a r
   const image = begin(withStorageCoordinator());
   expect(() => create(image)).toThrow('being restored');
   expect(() => deleteTopics(image, { names: ['t'], topicIds: [] })).toThrow('being restored');
-  expect(() => continueRestore(image, { fence, records: [storeRecord(image)], isLast: false })).toThrow('adds only');
+  expect(() =>
+    continueRestore(image, { fence, records: [storeRecord(image)], isLast: false, pointLevel: undefined }),
+  ).toThrow('adds only');
   for (const { records } of [
-    continueRestore(image, { fence, records: [], isLast: true }),
+    continueRestore(image, { fence, records: [], isLast: true, pointLevel: undefined }),
     resetStore(image, fence, context()),
   ])
     expect(begin(apply(image, records))).toMatchObject({ restoreId: 'r', isRestoring: false });
@@ -94,7 +96,12 @@ test('restore: a cluster config that does not fit refuses it', () => {
 
 test('restore: a repeated step adds no ACL twice', () => {
   const value = Acl.create({ resourceType: 'topic', resourceName: 't', patternType: 'literal', principal: 'User:a' });
-  const request = { fence, records: [{ record: { kind: 'acl', value } }], isLast: false } as const;
+  const request = {
+    fence,
+    records: [{ record: { kind: 'acl', value } }],
+    isLast: false,
+    pointLevel: undefined,
+  } as const;
   const step = (image: ClusterImage): ClusterImage => apply(image, continueRestore(image, request).records);
   expect(step(step(begin(withStorageCoordinator()))).acls.size).toBe(1);
 });

@@ -66,28 +66,22 @@ const RELEASE_0_3_LEVEL = 18;
 /** Level of all formats that are new in release 0.4. The functions that compare with it say what they are. */
 const RELEASE_0_4_LEVEL = 19;
 
-/**
- * Levels that this version reads and writes. Level 1: the records of the first release. Level 2: {@link allowsDirectWrites}. Level 3:
- * {@link confirmsLeadership}. Level 4: {@link namesListeners}. Level 5: {@link allowsCompaction}. Level 6: {@link
- * allowsTransactions}, {@link allowsServerAssignment}, {@link allowsShareGroups}. Level 7: {@link allowsSecurityRecords}.
- * Level 8: {@link allowsDeploymentFeatures}. Level 9: {@link allowsSchemaValidation}. Level 10: {@link allowsTuningConfigs}.
- * Level 11: {@link allowsPooledFiles}, {@link allowsManyPartitions}. Level 12: {@link allowsFoldedDelays}.
- * Level 13: {@link allowsFormatValidation}. Level 14: {@link allowsDiskMoves}. Level 15: {@link allowsTiering}.
- * Level 16: {@link allowsBackups}. Level 17: {@link RELEASE_0_2_LEVEL}. Level 18: {@link RELEASE_0_3_LEVEL}.
- * Level 19: {@link RELEASE_0_4_LEVEL}.
- * A release adds one level, for all its records, fields and frames that an older version would not understand.
- */
-export const SUPPORTED_FEATURES: readonly FeatureRange[] = [
-  { name: METADATA_VERSION, minLevel: 1, maxLevel: RELEASE_0_4_LEVEL },
-];
+/** The lowest level at which a cluster runs. Lower ones are read, and the active controller converts them. */
+export const METADATA_VERSION_MIN = 18;
 
 /**
- * Levels with which a shard of a unit registers. A controller of an older version ignores the unit of a registration,
- * but it rejects a broker that does not support the level in force.
+ * Levels at which this version serves. A release adds one level, for all its records, fields and frames that an older
+ * version would not understand.
  */
-export const SHARD_FEATURES: readonly FeatureRange[] = SUPPORTED_FEATURES.map((range) =>
-  range.name === METADATA_VERSION ? { ...range, minLevel: RELEASE_0_2_LEVEL } : range,
-);
+export const SUPPORTED_FEATURES: readonly FeatureRange[] = [
+  { name: METADATA_VERSION, minLevel: METADATA_VERSION_MIN, maxLevel: RELEASE_0_4_LEVEL },
+];
+
+/** Levels that this version reads. Raft logs, snapshots and restore points keep the records of all earlier ones. */
+export const READABLE_FEATURES: readonly FeatureRange[] = SUPPORTED_FEATURES.map((range) => ({
+  ...range,
+  minLevel: 1,
+}));
 
 /** The level with which a new cluster starts. */
 export const METADATA_VERSION_DEFAULT: number = RELEASE_0_4_LEVEL;

@@ -176,14 +176,13 @@ class EndsWorld extends ForkWorld {
   }
 }
 
-async function worldOf(place: 'disk' | 'bucket', way: Way, level = 16): Promise<EndsWorld> {
+async function worldOf(place: 'disk' | 'bucket', way: Way): Promise<EndsWorld> {
   const world = new EndsWorld(place, { extentBytes: 5000 });
   await world.begin({
     ...KEEPING,
     'batch.validation.enable': `${way === 'checked'}`,
     ...(way === 'mirrored' && { 'mirror.state': 'mirroring' }),
   });
-  world.controller.setMetadataVersion(level);
   world.controller.setClusterConfig('log.cleaner.backoff.ms', '500');
   // The cleaners have begun to wait for the default time.
   await world.run(15_000);
@@ -202,7 +201,7 @@ describe.each([
   ['bucket', 'mirrored'],
 ] as const)('ends of fields: on the %s, %s', (place, way) => {
   test('they are read, found by time, forked, compacted and deleted', async () => {
-    const world = await worldOf(place, way, way === 'mirrored' ? 17 : 16);
+    const world = await worldOf(place, way);
     const rows = await world.send(way);
     if (way === 'mirrored') {
       await world.promote();
@@ -258,19 +257,10 @@ test.each(['disk', 'bucket'] as const)(
   },
 );
 
-test('ends of fields: below level 17 a mirror appends no batch that an older follower cannot store', async () => {
-  const world = await worldOf('disk', 'mirrored');
-  const mirror = (header: (view: DataView) => void) => world.mirror(rawBatchOf(undefined, { header }, 0), 0);
-  const times = [27, 35].map((at) => (view: DataView) => view.setBigInt64(at, INT64));
-  for (const header of [...times, producer(-2n, 0, 0), producer(INT64, 0, 0), producer(1n, -1, 0)])
-    expect((await mirror(header)).message).toContain('raise metadata.version to 17');
-  expect(await mirror(producer(SAFE, 0, 0))).toMatchObject({ errorCode: 0, endOffset: 3 });
-});
-
 test.each(['disk', 'bucket'] as const)(
   'ends of fields: empty batches are mirrored, and an unknown control record ends no transaction, on the %s',
   async (place) => {
-    const world = await worldOf(place, 'mirrored', 17);
+    const world = await worldOf(place, 'mirrored');
     const ann = { producerId: 7, producerEpoch: 0, baseSequence: 0 };
     const batchOf = (key: Uint8Array, control: boolean): Uint8Array => {
       const builder = new BatchBuilder({ producer: ann, transactional: true, control });

@@ -35,6 +35,8 @@ export interface ActiveController {
   readonly nodeId: NodeId;
   readonly address: string;
   readonly clusterId: ClusterId;
+  /** See `DescribeQuorumResponse.isConverted`. */
+  readonly isConverted: boolean;
 }
 
 /** Finds the active controller, and finds the new one after a change. */
@@ -252,7 +254,7 @@ export class ControllerLink {
     // An outdated DNS response has led to another node, and would hide this voter for as long as the connection lasts.
     if (voters.some((voter) => voter.address === address && voter.nodeId !== nodeId)) this.drop(address, 'control');
     return leaderId === nodeId && leaderId >= 0 && this.#accepts(address, quorum)
-      ? { nodeId, address, clusterId }
+      ? { nodeId, address, clusterId, isConverted: quorum.isConverted }
       : undefined;
   }
 

@@ -15,7 +15,6 @@ import {
   type RpcStream,
   type RpcStreamEvents,
   randomUuid,
-  requiredLevel,
   sleep,
   type Timer,
   type Timers,
@@ -149,18 +148,11 @@ export class Registration {
         await this.#beat(controller, brokerEpoch, backoff);
       } catch (error) {
         if (!(error instanceof RpcError || error instanceof RequestError)) throw error;
-        if (error instanceof RequestError && FINAL_CODES.includes(error.code)) throw this.#withRemedy(error);
+        if (error instanceof RequestError && FINAL_CODES.includes(error.code)) throw error;
         if (!this.#closed) this.#logger.warn('registration with the controller failed', { err: error });
       }
       if (!this.#closed) await sleep(this.#timers, backoff.next());
     }
-  }
-
-  /** Adds what a shard needs to a rejection for its level. A controller of an older version cannot say that. */
-  #withRemedy(error: RequestError): RequestError {
-    if (error.code !== 'UNSUPPORTED_VERSION' || this.#facts().record.unit === undefined) return error;
-    const message = `Broker ${this.#brokerId} is a shard of a unit, and does not support the level of this cluster. Run it as a single broker for now. A unit needs ${requiredLevel(17)}`;
-    return new RequestError(error.code, message, { cause: error });
   }
 
   /** Sends a heartbeat at once, because a status that the controller waits for has changed. */

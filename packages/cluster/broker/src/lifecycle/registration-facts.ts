@@ -1,6 +1,6 @@
 import { assert, topicPartitionKey } from '@moldau/base';
 import type { LogDirectory } from '@moldau/log';
-import { SHARD_FEATURES, SUPPORTED_FEATURES } from '@moldau/metadata';
+import { SUPPORTED_FEATURES } from '@moldau/metadata';
 import { ReplicaReport } from '@moldau/proto';
 import type { RegistrationFacts } from '../controller-link/registration.ts';
 import type { BrokerParts } from './broker-parts.ts';
@@ -19,7 +19,7 @@ export function registrationFacts(
   const storage = config.objectStorage;
   const objectStore = storage && { location: storage.location, secretIds: storage.secrets.map(({ id }) => id) };
   return {
-    record: { ...record, objectStore, unit, features: unit === undefined ? SUPPORTED_FEATURES : SHARD_FEATURES },
+    record: { ...record, objectStore, unit, features: SUPPORTED_FEATURES },
     damaged: findDamagedReplicas(directories.online),
   };
 }

@@ -11,7 +11,6 @@ const DENIED = 'CLUSTER_AUTHORIZATION_FAILED';
 async function open() {
   const authorizer = { superUsers: new Set<string>(), allowsIfNoAclFound: false };
   const world = await LoginWorld.start({ tokenSecret: 'key' }, { authorizer });
-  await world.commit({ kind: 'featureLevel', value: { name: 'metadata.version', level: 17 } });
   await world.commit({ kind: 'acl', value: { ...allow('describe', 'cluster'), principal: 'Group:ops' } });
   const tokenOf = (...groups: string[]) =>
     world.provider.issue('eve', world.client.clock.wallMs() + 60_000, { groups });

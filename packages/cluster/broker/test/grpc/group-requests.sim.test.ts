@@ -78,7 +78,6 @@ test('groups over gRPC: a member joins in two steps and is visible to the Kafka 
 
 test('groups over gRPC: the coordinator assigns the partitions, and describes the group like a classic one', async () => {
   const { world, here } = await open('grpc-assigned');
-  world.controller.setMetadataVersion(6);
   await world.run(500);
   const request = ConsumerGroupHeartbeatRequest.create({
     groupId: 'g',

@@ -244,12 +244,11 @@ describe('UpdateFeatures', () => {
 
   test('ApiVersions lists supported features and finalized levels', async () => {
     const { world, client } = await brokers('listed');
-    world.controller.setMetadataVersion(1);
     await world.until(() => world.broker(1).inspect().image.offset === world.controller.image.offset);
     const software = { clientSoftwareName: 'test', clientSoftwareVersion: '1' };
     const { supportedFeatures, finalizedFeatures } = await client.ask(apiVersions, 4, software);
     expect(supportedFeatures.map(({ name, minVersion, maxVersion }) => [name, minVersion, maxVersion])).toEqual([
-      [METADATA_VERSION, 1, 19],
+      [METADATA_VERSION, 18, 19],
       ['kraft.version', 0, 1],
       ['eligible.leader.replicas.version', 0, 1],
       ['transaction.version', 0, 2],
@@ -257,9 +256,12 @@ describe('UpdateFeatures', () => {
       ['share.version', 0, 2],
     ]);
     expect(finalizedFeatures.map(({ name, maxVersionLevel }) => [name, maxVersionLevel])).toEqual([
-      [METADATA_VERSION, 1],
+      [METADATA_VERSION, 18],
       ['kraft.version', 1],
       ['eligible.leader.replicas.version', 1],
+      ['transaction.version', 2],
+      ['group.version', 1],
+      ['share.version', 2],
     ]);
   });
 });

@@ -317,7 +317,6 @@ test.each<[string, number, string, Change[], ErrorCode | undefined]>([
   ['an unknown resource type', 3, 'x', [FLUSH], 'INVALID_REQUEST'],
 ])('IncrementalAlterConfigs: %s', async (_, type, name, changes, error) => {
   const world = await brokers(1, `alter-${type}-${name}-${changes[0]?.[0]}`);
-  if (type === GROUP) world.controller.setMetadataVersion(6);
   expect(await alter(world.kafka(1), [[type, name, changes]])).toEqual([error === undefined ? 0 : code(error)]);
 });
 

@@ -7,7 +7,6 @@ import { KafkaTestClient } from '../support/kafka-test-client.ts';
 test('clients are told the addresses of the listener that they came by', async () => {
   const world = new BrokerWorld(1, {}, {});
   await world.settle(world.controller.open());
-  world.controller.setMetadataVersion(4);
   const listenersOf = (id: number): readonly KafkaListenerConfig[] => [
     { name: 'INTERNAL', listenAddress: `broker-${id}:9092` },
     { name: 'EXTERNAL', listenAddress: `broker-${id}:29092`, advertisedAddress: `localhost:2909${id}` },

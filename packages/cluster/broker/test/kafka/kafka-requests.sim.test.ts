@@ -142,7 +142,6 @@ const SHARE_KEYS: readonly number[] = [78, 79, 90, 91, 92];
 
 test('ApiVersions: every advertised version is answered, and no other API is advertised', async () => {
   const [world] = await brokers(1, 'advertised');
-  world.controller.setMetadataVersion(6);
   await world.run(500);
   const client = world.kafka(1);
   const { apiKeys } = await client.ask(apiVersions, 0, {});
@@ -270,15 +269,6 @@ test('InitProducerId: before ids are available, it returns an error that every c
   }
   controller.intercept(ControllerService.allocateProducerIds, undefined);
   expect(await world.kafka(1).ask(initProducerId, 4, request)).toMatchObject({ errorCode: 0 });
-});
-
-test('InitProducerId: below level 6 a transactional producer gets an error that ends it', async () => {
-  const [world] = await brokers(1, 'transactional');
-  const request = { transactionalId: 'x', transactionTimeoutMs: 1000 };
-  expect(await world.kafka(1).ask(initProducerId, 4, request)).toMatchObject({
-    errorCode: errorNumber('TRANSACTIONAL_ID_AUTHORIZATION_FAILED'),
-    producerId: -1,
-  });
 });
 
 test('Produce and Fetch: a broker that does not lead returns the leader and its address', async () => {

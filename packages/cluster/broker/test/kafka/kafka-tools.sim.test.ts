@@ -26,7 +26,6 @@ function errorOf(outcome: { readonly errorCode: number } | undefined): string {
 async function groupWorld(seed: string): Promise<GroupWorld> {
   const world = new GroupWorld(seed);
   await world.openWith(1);
-  world.controller.setMetadataVersion(6);
   await world.run(500);
   return world;
 }
@@ -60,7 +59,7 @@ test('DescribeProducers: every replica answers, and no other broker', async () =
 });
 
 test.each([1, 2])(
-  'AlterReplicaLogDirs v%i: a replica is confirmed where it lies, and moves from level 14 on',
+  'AlterReplicaLogDirs v%i: a replica is confirmed where it lies, and moves to another directory',
   async (version) => {
     const world = new BrokerWorld('directories of a plan', { logDirectories: ['/data/a', '/data/b'] }, {});
     await world.open(2);
@@ -78,10 +77,6 @@ test.each([1, 2])(
     expect(await place(own, 0)).toBe('none');
     expect(await place(own, 1)).toBe('REPLICA_NOT_AVAILABLE');
     expect(await place('/data/c', 0)).toBe('LOG_DIR_NOT_FOUND');
-    expect(await place(other, 0)).toBe('POLICY_VIOLATION');
-    expect(world.ring.lines().join('\n')).toContain('replicas cannot move between directories');
-    world.controller.setMetadataVersion(14);
-    await world.run(100);
     expect(await place(other, 0)).toBe('none');
     await world.until(() => world.broker(1).inspect().partitions[0]?.directory.startsWith(other) === true);
   },

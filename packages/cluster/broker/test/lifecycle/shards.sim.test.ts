@@ -3,10 +3,9 @@ import { ApiService } from '@moldau/proto';
 import { expect, test } from 'vitest';
 import { BrokerWorld } from '../support/broker-world.ts';
 
-async function worldAt(level: number, brokerCount: number): Promise<BrokerWorld> {
+async function worldWith(brokerCount: number): Promise<BrokerWorld> {
   const world = new BrokerWorld('shards');
   await world.open(brokerCount);
-  world.controller.setMetadataVersion(level);
   return world;
 }
 
@@ -16,19 +15,15 @@ async function joinFirstUnit(world: BrokerWorld, id: number): Promise<void> {
   await world.until(() => controller.image.brokers.get(id)?.unit === 1 && isActive(controller.image.brokers.get(id)));
 }
 
-test('shards: below level 17 a shard ends, and names the command that raises the level', async () => {
-  await expect(joinFirstUnit(await worldAt(16, 1), 2)).rejects.toThrow(/is a shard .* level 17 .*moldau cluster/);
-});
-
 test('shards: a broker ends if its new unit has a replica of its partitions', async () => {
-  const world = await worldAt(17, 2);
+  const world = await worldWith(2);
   world.controller.createTopic('t', [[1, 2]]);
   world.kill(2);
   await expect(joinFirstUnit(world, 2)).rejects.toThrow('Broker 2 cannot join unit 1');
 });
 
 test('shards: a cluster of one unit creates its internal topics with one replica, on all shards', async () => {
-  const world = await worldAt(17, 1);
+  const world = await worldWith(1);
   for (const id of [2, 3]) await joinFirstUnit(world, id);
   const channel = world.client.rpc.connect('broker-1:19100', { purpose: 'control', clientId: 'test' });
   await world.settle(

@@ -23,10 +23,6 @@ class CompactionWorld extends BrokerWorld {
     await this.until(() => this.replica(1, this.topicId)?.serves === true);
   }
 
-  raiseLevel(): void {
-    this.controller.setMetadataVersion(5);
-  }
-
   /** Produces values of ten keys, one per batch. */
   async fill(leader: number, count = 60): Promise<void> {
     const producer = this.producer(leader);
@@ -61,14 +57,10 @@ class CompactionWorld extends BrokerWorld {
   }
 }
 
-test('compaction: begins with level 5 of metadata.version, and each replica compacts its own log', async () => {
+test('compaction: each replica compacts its own log', async () => {
   const world = new CompactionWorld('level');
   await world.start();
   await world.fill(1);
-  await world.run(60_000);
-  expect(ALL.map((id) => world.compactions(id))).toEqual([0, 0, 0]);
-  expect((await world.read(1)).count).toBe(60);
-  world.raiseLevel();
   await world.until(() => ALL.every((id) => world.compactions(id) > 0));
   const { count, last } = await world.read(1);
   expect([count < 30, last]).toEqual([true, world.last]);
@@ -78,7 +70,6 @@ test('compaction: logs that were compacted differently stay in sync through fail
   for (let seed = 0; seed < 4; seed++) {
     const world = new CompactionWorld(`failover ${seed}`);
     await world.start();
-    world.raiseLevel();
     let leader = 1;
     for (const next of [2, 3, 1, 2]) {
       await world.fill(leader, 40);
@@ -110,7 +101,6 @@ test('compaction: logs that were compacted differently stay in sync through fail
 test('compaction: a new replica gets the compacted log', async () => {
   const world = new CompactionWorld('copy');
   await world.start();
-  world.raiseLevel();
   await world.fill(1, 120);
   await world.until(() => world.compactions(1) > 0);
   await world.run(45_000);
@@ -128,7 +118,6 @@ test('compaction: a new replica gets the compacted log', async () => {
 test('compaction: a replica gets back the values that it removed for records which an unclean election has lost', async () => {
   const world = new CompactionWorld('unclean');
   await world.start();
-  world.raiseLevel();
   await world.fill(1, 10);
   await world.run(3_000);
   const survivors = new Map(world.last);

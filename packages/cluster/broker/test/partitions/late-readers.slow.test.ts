@@ -38,7 +38,7 @@ test('a first copy that stalls within a transaction until its marker is dropped 
   expect([await world.table(), world.copiedAnew(3)]).toEqual([{ ann: '100' }, 1]);
 });
 
-test.each([17, 18])('a consumer learns of missed deletions from a restarted broker (level %s)', async (level) => {
+test.each([18, 19])('a consumer learns of missed deletions from a restarted broker (level %s)', async (level) => {
   const world = await AbsenceWorld.start('restarted', PURGING, level);
   await world.put('bob', 'personal');
   const at = { topic: 'q', partition: 0 };

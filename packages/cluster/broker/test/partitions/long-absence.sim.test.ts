@@ -37,7 +37,7 @@ async function emptyDisk(world: AbsenceWorld, id: number): Promise<void> {
 }
 
 describe('a replica that was away', () => {
-  test.each([17, undefined])('brings back no aborted record and no deleted key (level %s)', async (level) => {
+  test.each([18, undefined])('brings back no aborted record and no deleted key (level %s)', async (level) => {
     const world = await missed('away', level);
     await world.startBroker(3);
     await world.elect(3);
@@ -45,7 +45,7 @@ describe('a replica that was away', () => {
     expect(world.copiedAnew(3)).toBe(1);
   });
 
-  test.each([10, 17, undefined])('is noticed by a leader that has restarted meanwhile (level %s)', async (level) => {
+  test.each([18, undefined])('is noticed by a leader that has restarted meanwhile (level %s)', async (level) => {
     const world = await missed('restarted', level);
     world.stop(1);
     await world.startBroker(1);
@@ -55,7 +55,7 @@ describe('a replica that was away', () => {
     expect([await world.table(), world.copiedAnew(3)]).toEqual([{ ann: '100' }, 1]);
   });
 
-  test.each([10, 17, undefined])(
+  test.each([18, undefined])(
     'is noticed by a restarted leader that has only copied the log (level %s)',
     async (level) => {
       const world = await missed('inherited', level);

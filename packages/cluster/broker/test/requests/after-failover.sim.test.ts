@@ -22,7 +22,6 @@ class FailoverWorld extends BrokerWorld {
   static async start(configs: Record<string, string> = {}): Promise<FailoverWorld> {
     const world = new FailoverWorld('after failover', {}, {});
     await world.open(3);
-    world.controller.setMetadataVersion(17);
     world.topicId = world.controller.createTopic('t', [[1, 2, 3]], configs);
     await world.until(() => world.replica(1, world.topicId)?.serves === true);
     // Until its followers have connected, a leader may be deposed, and gives no final error.

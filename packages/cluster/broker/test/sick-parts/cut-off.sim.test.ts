@@ -1,8 +1,7 @@
-import { errorNumber, NO_LEADER, unaryHandler } from '@moldau/base';
+import { errorNumber, NO_LEADER } from '@moldau/base';
 import { deleteRecords, fetch, findCoordinator, joinGroup, metadata } from '@moldau/kafka-protocol';
-import { ApiService, DescribeProblemsRequest, ReplicationService } from '@moldau/proto';
-import { describe, expect, onTestFinished, test, vi } from 'vitest';
-import { PeerPings } from '../../src/sick-parts/peer-pings.ts';
+import { ApiService, DescribeProblemsRequest } from '@moldau/proto';
+import { describe, expect, test } from 'vitest';
 import { batchOf } from '../support/broker-world.ts';
 import { GroupWorld } from '../support/group-world.ts';
 
@@ -12,11 +11,10 @@ const NOTICED_MS = 5000;
 const LONG_MS = 50_000;
 
 /** Broker 1 leads `t`, which all brokers have, and `single`. It follows broker 3 in `far`. */
-async function opened(level: number, brokers = 3): Promise<GroupWorld> {
+async function opened(brokers = 3): Promise<GroupWorld> {
   const world = new GroupWorld('cut off');
   world.controller.times = { sessionTimeoutMs: 4000 };
   await world.openWith(brokers);
-  world.controller.setMetadataVersion(level);
   world.controller.createTopic('single', [[1]]);
   world.controller.createTopic('far', [[3, 1, 2]]);
   await world.producer(1).produce(world.topicId, ['a']);
@@ -44,10 +42,9 @@ async function described(world: GroupWorld, brokerId: number, name: string): Pro
   return { brokers: brokers.map(({ nodeId }) => nodeId), leader: topics[0]?.partitions[0]?.leaderId };
 }
 
-// Below level 18 the controller asks for no pings.
-describe.each([17, 18])('cut off at level %i', (level) => {
+describe('cut off', () => {
   test('waiting writes, deletions and reads are sent away, and a single replica goes on', async () => {
-    const world = await opened(level);
+    const world = await opened();
     cutOff(world, [1]);
     const producer = world.producer(1);
     const write = producer.send(world.topicId, batchOf(['b']));
@@ -69,7 +66,7 @@ describe.each([17, 18])('cut off at level %i', (level) => {
   });
 
   test('the brokers of one side name only the other side, until the cut ends', async () => {
-    const world = await opened(level, 4);
+    const world = await opened(4);
     cutOff(world, [1, 2]);
     const atFollower = fetching(world, 2, 't');
     await world.run(NOTICED_MS);
@@ -82,7 +79,7 @@ describe.each([17, 18])('cut off at level %i', (level) => {
   });
 
   test('a coordinator ends a waiting join, and does not name itself', async () => {
-    const world = await opened(level);
+    const world = await opened();
     const id = await world.coordinatorId('g');
     const protocols = [{ name: 'range', metadata: new Uint8Array() }];
     const times = { sessionTimeoutMs: LONG_MS, rebalanceTimeoutMs: LONG_MS };
@@ -97,7 +94,7 @@ describe.each([17, 18])('cut off at level %i', (level) => {
   });
 
   test('brokers that lack only the controllers go on, also through stalls of their machine', async () => {
-    const world = await opened(level);
+    const world = await opened();
     cutOff(world, [1, 2, 3]);
     await world.run(10_000);
     for (let round = 0; round < 10; round++) {
@@ -109,7 +106,7 @@ describe.each([17, 18])('cut off at level %i', (level) => {
   });
 
   test('most brokers serve reads beside a silent one, if none of them has a controller', async () => {
-    const world = await opened(level);
+    const world = await opened();
     cutOff(world, [1, 2]);
     const reads = [fetching(world, 1, 't', 15_000), fetching(world, 2, 'far', 15_000)];
     await world.run(16_000);
@@ -117,7 +114,7 @@ describe.each([17, 18])('cut off at level %i', (level) => {
   });
 
   test('a leader that reaches most brokers gives way if one of them has a controller, and says why', async () => {
-    const world = await opened(level);
+    const world = await opened();
     const topicId = world.controller.createTopic('pair', [[1, 3]]);
     await world.run(1000);
     for (const host of ['controller', 'broker-3']) world.network.partition('broker-1', host);
@@ -130,24 +127,11 @@ describe.each([17, 18])('cut off at level %i', (level) => {
   });
 
   test('without controllers, clients are not sent to a silent minority or to ended processes', async () => {
-    const world = await opened(level);
+    const world = await opened();
     cutOff(world, [1, 2]);
     await world.run(NOTICED_MS);
     world.kill(2);
     await world.run(NOTICED_MS);
     expect(await described(world, 1, 't')).toEqual({ brokers: [1, 2, 3], leader: 1 });
   });
-});
-
-test('cut off: a leader gives way beside a peer that knows no pings, which may have a controller', async () => {
-  const elsewhere = unaryHandler({ ...ReplicationService.ping, path: '/unused.Service/Ping' }, async (ping) => ping);
-  const spy = vi.spyOn(PeerPings.prototype, 'handler').mockReturnValue(elsewhere);
-  onTestFinished(() => spy.mockRestore());
-  const world = await opened(17);
-  const topicId = world.controller.createTopic('pair', [[1, 3]]);
-  await world.run(1000);
-  for (const host of ['controller', 'broker-3']) world.network.partition('broker-1', host);
-  await world.run(NOTICED_MS);
-  expect((await world.listOffset(1, topicId, -1)).errorCode).toBe(NOT_LEADER);
-  expect((await world.producer(1).produce(topicId, ['b'])).errorCode).toBe(NOT_LEADER);
 });

@@ -13,7 +13,6 @@ export class DiskWorld extends BrokerWorld {
   static async start(seed: string, { brokers = [1], logDirectories = [A, B] } = {}): Promise<DiskWorld> {
     const world = new DiskWorld(seed, { logDirectories, log: { checkpointBytes: 20_000 }, keepsTimeline: true }, {});
     await world.open(brokers.length);
-    world.controller.setMetadataVersion(14);
     world.topicId = world.controller.createTopic('t', [brokers]);
     await world.until(() => world.serves);
     return world;

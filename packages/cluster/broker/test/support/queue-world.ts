@@ -40,7 +40,6 @@ export class QueueWorld extends ShareWorld {
     );
     await world.open(0);
     world.controller.setClusterConfig('log.cleaner.backoff.ms', '500');
-    world.controller.setMetadataVersion(17);
     for (const id of [1, 2, 3]) await world.startBroker(id);
     await world.until(() => [1, 2, 3].every((id) => world.controller.image.brokers.get(id)?.fenced === false));
     const declared = { 'queue.groups': 'g', 'queue.id.window.ms': '1000', ...configs };

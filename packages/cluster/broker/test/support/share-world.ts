@@ -32,7 +32,6 @@ export class ShareWorld extends BrokerWorld {
   /** @param configs of the group `g` */
   async openWith(brokers: number, configs: Readonly<Record<string, string>> = {}): Promise<void> {
     await this.open(brokers);
-    this.controller.setMetadataVersion(6);
     for (const [name, value] of Object.entries(configs)) {
       this.controller.commit([
         { record: { kind: 'config', value: { resourceType: 'group', resourceName: 'g', name, value } } },

@@ -10,7 +10,14 @@ import {
 } from '@moldau/base';
 import { CONTROLLER_TIMES, type ControllerTimes } from '@moldau/controller';
 import { alterPartitionReassignments, controllerHandlers, QuorumController } from '@moldau/controller/parts';
-import { type ClusterImage, encodeBatch, isActive, METADATA_VERSION, partitionOf } from '@moldau/metadata';
+import {
+  type ClusterImage,
+  encodeBatch,
+  isActive,
+  METADATA_VERSION,
+  METADATA_VERSION_MIN,
+  partitionOf,
+} from '@moldau/metadata';
 import {
   AlterPartitionReassignmentsRequest,
   ControllerService,
@@ -32,7 +39,7 @@ type Interceptor<Request, Response> = (
 
 /**
  * The real controller on an {@link InstantQuorum}. A test can also commit records that no request produces, such as any
- * leader or a low feature level, and intercept the requests of brokers.
+ * leader, and intercept the requests of brokers.
  */
 export class TestController {
   readonly address = 'controller:19090';
@@ -58,7 +65,7 @@ export class TestController {
     return present(this.#running, 'an open controller').controller;
   }
 
-  /** Founds a cluster without a feature level, and listens. */
+  /** Founds a cluster at the lowest level that is served, and listens. */
   async open(): Promise<void> {
     const ports = this.#ports;
     const { address } = this;
@@ -72,7 +79,10 @@ export class TestController {
     this.#running = { controller, quorum };
     controller.writer.attach(quorum);
     const founding = encodeBatch(
-      [{ record: { kind: 'cluster', value: { clusterId: CLUSTER_ID } } }],
+      [
+        { record: { kind: 'cluster', value: { clusterId: CLUSTER_ID } } },
+        { record: { kind: 'featureLevel', value: { name: METADATA_VERSION, level: METADATA_VERSION_MIN } } },
+      ],
       ports.clock.wallMs(),
     );
     const { committed } = quorum.propose(founding);

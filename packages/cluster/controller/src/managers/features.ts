@@ -1,10 +1,6 @@
 import { type ClusterId, RequestError } from '@moldau/base';
 import {
-  allowsMirrorRepairs,
-  allowsQueueRecords,
-  allowsTransactions,
   type ClusterImage,
-  isInternalTopic,
   METADATA_VERSION,
   METADATA_VERSION_DEFAULT,
   stallTimeProblem,
@@ -19,8 +15,6 @@ import type {
 import { AUTO_REPAIR, configProblem } from '@moldau/settings';
 import type { VoterFeatures } from '../quorum-node.ts';
 import type { Decision } from './decision.ts';
-import { migratedQueues } from './queue-migration.ts';
-import { markOrphanedSaves } from './saved-topics.ts';
 
 /** Returns the first batch of a cluster. The repair is on by this batch, so that an upgrade does not turn it on. */
 export function foundCluster(clusterId: ClusterId, initialConfigs: ReadonlyMap<string, string>): MetadataRecord[] {
@@ -100,20 +94,5 @@ export function updateFeatures(
     );
   }
   const records: MetadataRecord[] = [{ record: { kind: 'featureLevel', value: { name, level } } }];
-  const isCompactionDue = !allowsTransactions(image.features) && allowsTransactions(new Map([[name, level]]));
-  if (isCompactionDue) records.push(...compactedInternalTopics(image));
-  if (!allowsMirrorRepairs(image.features) && allowsMirrorRepairs(new Map([[name, level]])))
-    records.push(...markOrphanedSaves(image, (topic) => !image.topicIds.has(topic)));
-  if (!allowsQueueRecords(image.features) && allowsQueueRecords(new Map([[name, level]])))
-    records.push(...migratedQueues(image));
   return { records: validateOnly ? [] : records, respond };
-}
-
-/** From this level on, the cleaner keeps the logs of internal topics short. Before, their coordinators did. */
-function compactedInternalTopics(image: ClusterImage): MetadataRecord[] {
-  const topics = [...image.topics.values()].filter(({ name }) => isInternalTopic(name));
-  return topics.map(({ name: resourceName }) => {
-    const value = { resourceType: 'topic', resourceName, name: 'cleanup.policy', value: 'compact' } as const;
-    return { record: { kind: 'config', value } };
-  });
 }

@@ -12,7 +12,7 @@ export async function answerMayStop(
   quorum: QuorumNode,
   request: MayStopRequest,
 ): Promise<MayStopResponse> {
-  if (!controller.writer.leading) throw controller.writer.notController();
+  controller.requireActive();
   const voters = await quorum.voterStates();
   const observers = quorum.state.followers.filter(({ voter }) => !voter).map(({ replica }) => replica.nodeId);
   return await controller.submit(() =>

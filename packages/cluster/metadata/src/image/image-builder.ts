@@ -37,7 +37,7 @@ import type {
   VoterSeatRecord,
 } from '@moldau/proto';
 import type { AclSetEdit } from '../acls/acl-set.ts';
-import { SUPPORTED_FEATURES, supportsFeature } from '../features.ts';
+import { READABLE_FEATURES, supportsFeature } from '../features.ts';
 import { type ClientQuotas, quotaEntityKey, quotaEntityOf } from './client-quotas.ts';
 import type { BrokerDelta, ClusterDelta, PartitionDelta } from './cluster-delta.ts';
 import {
@@ -278,7 +278,7 @@ export class ImageBuilder {
   #featureLevel({ name, level }: FeatureLevelRecord): void {
     this.#features ??= new Map(this.#base.features);
     if (level === 0) this.#features.delete(name);
-    else if (supportsFeature(SUPPORTED_FEATURES, name, level)) this.#features.set(name, level);
+    else if (supportsFeature(READABLE_FEATURES, name, level)) this.#features.set(name, level);
     else {
       throw new MetadataError(
         `The cluster runs with ${name} at level ${level}, which this version of Moldau does not support. Upgrade this node.`,

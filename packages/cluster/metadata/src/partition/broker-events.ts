@@ -43,6 +43,15 @@ export function partitionsWithoutBroker(
   );
 }
 
+/** All brokers have stopped. Each ISR goes into the ELR as a whole, so the first of its members to return leads. */
+export function partitionsWithoutAnyBroker(image: ClusterImage): PartitionChangeRecord[] {
+  return changePartitions(
+    image,
+    () => false,
+    ({ isr }) => (isr.length > 0 ? { election: 'when-needed', isr: [] } : undefined),
+  );
+}
+
 /** The broker becomes active. It is elected for partitions that had no leader, or a demoted one, because it was inactive. */
 export function partitionsWithBroker(
   image: ClusterImage,

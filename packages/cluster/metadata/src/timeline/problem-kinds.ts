@@ -88,6 +88,7 @@ const WARNINGS = [
   'leader-zone-unmet',
   'replicas-share-host',
   'internal-topic-unsafe',
+  'compaction-held',
   'queue-holding',
   'jobs-failed',
   'source-closed',

@@ -1,7 +1,9 @@
 import {
   type ClusterImage,
+  HELD_COMPACTION,
   INTERNAL_TOPICS,
   internalTopicRisks,
+  isCompactionHeld,
   problemOf,
   topicByName,
   topicConfigValue,
@@ -26,4 +28,19 @@ export function unsafeConfigProblems(image: ClusterImage, subject: Pick<Subject,
       }),
     );
   });
+}
+
+/** Finds the compacted topics that keep every record, because the conversion of old metadata has held their compaction. */
+export function heldCompactionProblems(image: ClusterImage, subject: Pick<Subject, 'includesTopic'>): ClusterProblem[] {
+  const held = [...image.topics.values()].filter(
+    ({ name }) => subject.includesTopic(name) && isCompactionHeld(image, name),
+  );
+  return held.map(({ name: topic, partitions }) =>
+    problemOf('compaction-held', {
+      summary: `${topic} is not compacted`,
+      cause: `it has the highest ${HELD_COMPACTION.name}. An upgrade sets that on topics of the first release, which compacted nothing`,
+      topics: [{ topic, partitions: partitions.map(({ partition }) => partition) }],
+      nextStep: `if it needs only the last record of each key, run \`moldau topic config unset ${topic} ${HELD_COMPACTION.name}\``,
+    }),
+  );
 }

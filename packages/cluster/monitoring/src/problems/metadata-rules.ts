@@ -24,7 +24,7 @@ import {
 } from '@moldau/metadata';
 import type { ClusterEvent, ClusterProblem, ProblemStart } from '@moldau/proto';
 import type { Subject } from '../timeline/subject.ts';
-import { unsafeConfigProblems } from './config-rules.ts';
+import { heldCompactionProblems, unsafeConfigProblems } from './config-rules.ts';
 import { demotedProblems } from './demotion-rules.ts';
 import { sharedHostProblems, splitUnitProblems } from './machine-rules.ts';
 
@@ -71,6 +71,7 @@ export function metadataProblems(sources: ProblemSources, subject: Selection): C
     ...sharedHostProblems(sources.image, subject),
     ...splitUnitProblems(sources.image),
     ...unsafeConfigProblems(sources.image, subject),
+    ...heldCompactionProblems(sources.image, subject),
     ...ofBrokers(sources),
     ...demotedProblems(sources.image),
   ];

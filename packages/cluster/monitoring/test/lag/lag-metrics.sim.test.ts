@@ -17,7 +17,6 @@ class LagWorld extends GroupWorld {
   static async create(seed: string, configs: Readonly<Record<string, string>> = {}): Promise<LagWorld> {
     const world = new LagWorld(seed);
     await world.openWith(3);
-    world.controller.setMetadataVersion(6);
     world.spreadId = world.controller.createTopic('spread', [[1], [2], [3]], { 'retention.ms': '-1', ...configs });
     await world.run(500);
     return world;

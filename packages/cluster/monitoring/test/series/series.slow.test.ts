@@ -30,7 +30,6 @@ class SeriesWorld extends ShareWorld {
     const small = { topicPartitions: 1 };
     const world = new SeriesWorld(seed, {}, { seriesStepMs: STEP_MS, groups: small, transactions: small });
     await world.openWith(3, { 'share.auto.offset.reset': 'earliest' });
-    world.controller.setMetadataVersion(12);
     world.spreadId = world.controller.createTopic('spread', [[1], [2], [3]], { 'retention.ms': '-1' });
     await world.step();
     return world;

@@ -77,12 +77,12 @@ test('declared queues: an undelete keeps the fates of jobs, and the used permits
 });
 
 test.for([0, 10])('declared queues: a restore skips their history, of which it lacks %i records', async (lacking) => {
-  const old = await RestoreWorld.original('declared', { level: 18 });
+  const old = await RestoreWorld.original('declared');
   const records = await declare(old, RECORDS.length + lacking);
   await createLetterTopic(old);
   await old.point();
   old.destroy();
-  const fresh = await RestoreWorld.empty('declared-fresh', { beside: old, level: 18 });
+  const fresh = await RestoreWorld.empty('declared-fresh', { beside: old });
   await fresh.restore(old);
   const starts = [{ offset: RECORDS.length, historyEnd: RECORDS.length }];
   expect(queueRecordsOf(fresh.image, 't')).toMatchObject(records.map((each) => ({ ...each, starts })));
@@ -102,13 +102,13 @@ async function startLongJob(world: TieredWorld): Promise<void> {
 }
 
 test('declared queues: a job that was running starts at once after a restore', async () => {
-  const old = await RestoreWorld.original('running', { level: 18 });
+  const old = await RestoreWorld.original('running');
   await declare(old, RECORDS.length);
   await createLetterTopic(old);
   await startLongJob(old);
   await old.point();
   old.destroy();
-  const fresh = await RestoreWorld.empty('running-fresh', { beside: old, level: 18 });
+  const fresh = await RestoreWorld.empty('running-fresh', { beside: old });
   await fresh.restore(old);
   const admin = new Client(fresh.client, { bootstrap: ['broker-1:19100'] }).admin();
   expect(await fresh.settle(admin.describeQueues(['q']))).toMatchObject([{ counts: { waiting: 1, running: 0 } }]);

@@ -42,7 +42,6 @@ export class CoordinatorWorld extends BrokerWorld {
     const { controller } = world;
     world.#tuning = { saveMs: SAVE_MS, garbageCollectionMs: GARBAGE_COLLECTION_MS, ...tuning };
     await world.settle(controller.open());
-    controller.setMetadataVersion(15);
     for (const id of [...replicas, CALLER]) await world.start(id);
     controller.createTopic(TIER_STATE_TOPIC, [replicas], { 'cleanup.policy': 'compact' });
     const absent = Array.from({ length: partitions }, () => [ABSENT]);

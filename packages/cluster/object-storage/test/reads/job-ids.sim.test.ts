@@ -14,7 +14,6 @@ function sendJob(world: TieredWorld) {
 
 test('job ids: a new leader reads its window from the bucket, and accepts no id until it can', async () => {
   const world = await EvictedWorld.open('ids');
-  world.controller.setMetadataVersion(17);
   await world.configure({ 'queue.groups': 'q' });
   await sendJob(world);
   await sendJob(world);

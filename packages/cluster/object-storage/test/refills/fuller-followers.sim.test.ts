@@ -49,7 +49,6 @@ test.each(CHANGES)('fuller followers: %s is refused until every replica has thei
     code: 'POLICY_VIOLATION',
     message: expect.stringContaining('broker 2 lacks offsets 0 to 29 of t/0'),
   });
-  world.controller.setMetadataVersion(18);
   await world.settle(world.admin.repairReplica({ topic: 't', partition: 0, brokerId: 2, sourceId: 3 }));
   const elect = <T>(_: unknown, handle: () => T): T => {
     world.controller.moveLeader(world.topicId, 0, 2);

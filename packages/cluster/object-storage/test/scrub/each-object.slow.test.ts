@@ -7,7 +7,7 @@ import { GARBAGE_COLLECTION_MS, RestoreWorld } from '../backups/restore/restore-
 import { EVICTING, numbered } from '../support/tiered-world.ts';
 import { bucketProblems, coordinatorOf, extentsOf, manifestOf } from './bucket-damage.ts';
 
-const SETUP = { level: 17, tuning: { scrubMs: 1e9, mergeMs: 1e9, pageEntries: 2 } };
+const SETUP = { tuning: { scrubMs: 1e9, mergeMs: 1e9, pageEntries: 2 } };
 const TOPICS = { t: EVICTING, kept: {}, gone: { 'undelete.retention.ms': '600000' } };
 const RECORDS = numbered(12);
 

@@ -1,5 +1,3 @@
-// At level 15, which has no second copies.
-
 import { present } from '@moldau/base';
 import { expect, test } from 'vitest';
 import { objectKey } from '../../src/formats/object-key.ts';

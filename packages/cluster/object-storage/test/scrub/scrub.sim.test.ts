@@ -12,9 +12,9 @@ const FAST = { scrubMs: SCRUB_MS, scrubBytesPerSecond: 1e9 };
 async function backedUp(
   seed: string,
   configs: Record<string, string>,
-  { level = 17, ...tuning }: Partial<StorageTuning> & { level?: number } = {},
+  tuning: Partial<StorageTuning> = {},
 ): Promise<RestoreWorld> {
-  const world = await RestoreWorld.empty(seed, { level, tuning: { ...FAST, ...tuning } });
+  const world = await RestoreWorld.empty(seed, { tuning: { ...FAST, ...tuning } });
   await world.set({ 'backup.enable': 'true', 'backup.interval.ms': '3600000' });
   const topic = { name: 't', partitions: 1, replicationFactor: 1, configs: { ...configs, 'segment.bytes': '4096' } };
   await world.settle(world.admin.createTopics([topic]));
@@ -40,8 +40,8 @@ async function damagedOffsets(world: RestoreWorld): Promise<number | undefined> 
   return (await world.settle(world.admin.describeStorage(['t']))).topics[0]?.partitions[0]?.damagedOffsets;
 }
 
-test.each([16, 17])('scrub: at level %s the disk repairs damage, and only the old point keeps it', async (level) => {
-  const world = await backedUp('repair', {}, { level });
+test('scrub: the disk repairs damage, and only the old point keeps it', async () => {
+  const world = await backedUp('repair', {});
   const old = newestPoint(world);
   flip(world, (await extentsOf(world))[1]?.at);
   await world.run(2 * SCRUB_MS);
@@ -53,9 +53,9 @@ test.each([16, 17])('scrub: at level %s the disk repairs damage, and only the ol
     },
   ]);
   const next = await world.point();
-  expect([damagedTopics(world, old), damagedTopics(world, next)]).toEqual([level === 17 ? ['t'] : [], []]);
+  expect([damagedTopics(world, old), damagedTopics(world, next)]).toEqual([['t'], []]);
   expect(await world.settle(world.admin.verifyBackup({ pointId: next }))).toMatchObject({ damageCount: 0 });
-  expect(coordinatorOf(world).state.entriesOf(SCRUB_ENTRIES).size).toBe(level === 17 ? 1 : 0);
+  expect(coordinatorOf(world).state.entriesOf(SCRUB_ENTRIES).size).toBe(1);
 });
 
 test('scrub: damage that no disk can repair is known across a restart, until the object is put back', async () => {
@@ -102,7 +102,7 @@ test('scrub: it reads what only a deleted topic or an old point reaches', async 
   expect(await world.settle(world.admin.undeleteTopic({ name: 't' }))).toMatchObject(partial);
 
   world.destroy();
-  const fresh = await RestoreWorld.empty('fresh', { beside: world, level: 17 });
+  const fresh = await RestoreWorld.empty('fresh', { beside: world });
   expect(await fresh.restore(world)).toMatchObject({ hasLostRecords: true, point: { damaged: [{ topic: 't' }] } });
 });
 
@@ -130,16 +130,10 @@ test('scrub: it keeps to its rate, and goes on after a restart where it was', as
   expect(progress()?.coveredMs).toBe(beganMs);
 });
 
-test('scrub: pages from before level 17 get their second copies, and so does one that has lost it', async () => {
-  const world = await backedUp('upgrade', EVICTING, { level: 16 });
+test('scrub: a page that has lost its second copy gets another', async () => {
+  const world = await backedUp('second copy', EVICTING);
   await world.evicted();
   const page = async () => (await world.settle(remoteOf(world).root())).entries.find(({ height }) => height > 0)?.at;
-  expect([await page(), manifestOf(world).root]).toMatchObject([
-    { copy: undefined },
-    { copy: undefined, delta: undefined },
-  ]);
-  world.controller.setMetadataVersion(17);
-  await world.run(4 * SCRUB_MS);
   const first = await page();
   flip(world, first?.copy);
   await world.run(2 * SCRUB_MS);

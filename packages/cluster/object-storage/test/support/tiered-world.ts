@@ -60,7 +60,6 @@ export class TieredWorld extends BrokerWorld {
   /** Starts the cluster, and creates the topic without tiering. */
   async begin(configs: Record<string, string> = EVICTING, replicas = [[1, 2, 3]]): Promise<void> {
     await this.open(0);
-    this.controller.setMetadataVersion(15);
     for (const id of [1, 2, 3]) await this.startBroker(id);
     await this.until(() => [1, 2, 3].every((id) => this.controller.image.brokers.get(id)?.fenced === false));
     this.topicId = this.controller.createTopic('t', replicas, configs);
@@ -210,11 +209,10 @@ export class TieredWorld extends BrokerWorld {
 /** Returns a cluster whose topic is tiered. */
 export async function tieredWorld(
   seed: string,
-  of: { configs?: Record<string, string>; replicas?: number[][]; tuning?: Partial<StorageTuning>; level?: number } = {},
+  of: { configs?: Record<string, string>; replicas?: number[][]; tuning?: Partial<StorageTuning> } = {},
 ): Promise<TieredWorld> {
   const world = new TieredWorld(seed, of.tuning);
   await world.begin(of.configs, of.replicas);
-  if (of.level !== undefined) world.controller.setMetadataVersion(of.level);
   await world.configure({ 'remote.storage.enable': 'true' });
   await world.uploaded();
   return world;

@@ -9,19 +9,18 @@ const BEHIND_MS = 2 * RETENTION_MS;
 const TIMESTAMPS = { missing: -1, old: 1_000 };
 
 interface Case {
-  readonly level?: number;
   readonly timestamp?: 'right' | keyof typeof TIMESTAMPS;
 }
 
 /** Broker 1 uploads and evicts the records with a clock that is weeks behind. Then broker 2 leads, also behind. */
-async function behindTwice(seed: string, { level = 15, timestamp = 'right' }: Case = {}): Promise<TieredWorld> {
+async function behindTwice(seed: string, { timestamp = 'right' }: Case = {}): Promise<TieredWorld> {
   const configs = {
     'retention.ms': String(RETENTION_MS),
     'local.retention.bytes': '0',
     'segment.bytes': '1000',
     'message.timestamp.after.max.ms': String(2 ** 53 - 1),
   };
-  const world = await tieredWorld(seed, { configs, level });
+  const world = await tieredWorld(seed, { configs });
   world.node(1).process.wallOffsetMs = -1000 * HOUR_MS;
   world.node(2).process.wallOffsetMs = -BEHIND_MS;
   await world.write(RECORDS, timestamp === 'right' ? undefined : TIMESTAMPS[timestamp]);
@@ -54,31 +53,25 @@ test.for(['right', 'missing'] as const)(
   },
 );
 
-test.for([17, 18])(
-  "retention: at level %i, records without a timestamp do not age by the uploader's clock",
-  async (level) => {
-    await expectKeptForRetention(await behindTwice('untimed', { level, timestamp: 'missing' }));
-  },
-);
-
-test("retention: records with old timestamps do not age by the uploader's clock", async () => {
-  await expectKeptForRetention(await behindTwice('old', { level: 18, timestamp: 'old' }));
+test("retention: records without a timestamp do not age by the uploader's clock", async () => {
+  await expectKeptForRetention(await behindTwice('untimed', { timestamp: 'missing' }));
 });
 
-test.for([15, 18])(
-  'retention: at level %i, evicted records with old timestamps age from their append',
-  async (level) => {
-    const configs = { 'retention.ms': String(RETENTION_MS), 'local.retention.bytes': '0', 'segment.bytes': '1000' };
-    const world = await tieredWorld('import', { configs, level });
-    await world.write(RECORDS, TIMESTAMPS.old);
-    await world.evicted();
-    await world.run(1000);
-    await expectKeptForRetention(world);
-  },
-);
+test("retention: records with old timestamps do not age by the uploader's clock", async () => {
+  await expectKeptForRetention(await behindTwice('old', { timestamp: 'old' }));
+});
+
+test('retention: evicted records with old timestamps age from their append', async () => {
+  const configs = { 'retention.ms': String(RETENTION_MS), 'local.retention.bytes': '0', 'segment.bytes': '1000' };
+  const world = await tieredWorld('import', { configs });
+  await world.write(RECORDS, TIMESTAMPS.old);
+  await world.evicted();
+  await world.run(1000);
+  await expectKeptForRetention(world);
+});
 
 test('retention: records without a timestamp expire although no leader stays for the retention time', async () => {
-  const world = await behindTwice('changing', { level: 18, timestamp: 'missing' });
+  const world = await behindTwice('changing', { timestamp: 'missing' });
   const starts: (number | undefined)[] = [];
   for (const id of [2, 3, 2]) {
     await world.moveLeader(id);

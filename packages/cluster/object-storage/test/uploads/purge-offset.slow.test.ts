@@ -16,9 +16,8 @@ const COMPACTED = {
 const EVICTING = { 'local.retention.bytes': '0' };
 
 /** Returns a cluster whose bucket has `gone=1` at offset 0. */
-async function withValue(seed: string, configs: Record<string, string> = {}, level = 18): Promise<ForkWorld> {
+async function withValue(seed: string, configs: Record<string, string> = {}): Promise<ForkWorld> {
   const world = await ForkWorld.tiered(seed, { ...COMPACTED, ...configs }, { garbageCollectionMs: 60_000 });
-  world.controller.setMetadataVersion(level);
   world.controller.setClusterConfig('log.cleaner.backoff.ms', '200');
   // The cleaners finish their default pause first.
   await world.run(15_000);
@@ -93,7 +92,6 @@ test('purge offset: a fork and an undeleted topic have it', async () => {
 
 test('purge offset: a restored cluster has it', async () => {
   const old = await RestoreWorld.original('restored');
-  old.controller.setMetadataVersion(18);
   await old.configure({ ...COMPACTED, ...EVICTING });
   await old.write(['gone=1']);
   const tombstone = old.led.log.endOffset;
@@ -101,7 +99,6 @@ test('purge offset: a restored cluster has it', async () => {
   await old.point();
   old.destroy();
   const fresh = await RestoreWorld.empty('fresh', { beside: old });
-  fresh.controller.setMetadataVersion(18);
   await fresh.run(100);
   await fresh.settle(fresh.request(old));
   await fresh.restored();
@@ -141,11 +138,4 @@ test('purge offset: the bucket keeps the tombstones that a running copy has not 
   await world.run(100);
   await deleteKey(world);
   expect(await ofKey(world)).toEqual(['gone']);
-});
-
-test('purge offset: below level 18 the bucket stores none of the new fields', async () => {
-  const world = await withValue('old level', EVICTING, 17);
-  await deleteKey(world);
-  expect(await ofKey(world)).toEqual([]);
-  expect(world.led.history.manifest).toMatchObject({ purgeOffset: 0, ledMs: 0 });
 });

@@ -49,12 +49,12 @@ test('tiered queue: the disks evict its jobs, and the bucket keeps them, also in
 });
 
 test('tiered queue: retention by size keeps its jobs through a restore, until they are done', async () => {
-  const old = await RestoreWorld.original('queue', { level: 17 });
+  const old = await RestoreWorld.original('queue');
   await old.configure({ ...QUEUE, 'retention.bytes': '0' });
   await old.run(2000);
   await old.point();
   old.destroy();
-  const fresh = await RestoreWorld.empty('queue-fresh', { beside: old, level: 17 });
+  const fresh = await RestoreWorld.empty('queue-fresh', { beside: old });
   await fresh.restore(old);
   const admin = new Client(fresh.client, { bootstrap: ['broker-1:19100'] }).admin();
   await fresh.settle(admin.createTopics([{ name: 'dlq.q', replicationFactor: 1 }]));
@@ -138,7 +138,6 @@ test.each(['evicted', 'undeleted'])(
   async (kind) => {
     const world = new ForkWorld('replaced', {});
     await world.begin({ 'retention.ms': '-1', 'min.insync.replicas': '1', 'segment.bytes': '4096' }, [[1, 2]]);
-    world.controller.setMetadataVersion(18);
     await world.configure({ ...QUEUE, 'remote.storage.enable': 'true' });
     await world.write(numbered(3));
     await work(world, 3);
@@ -171,7 +170,6 @@ test.each(['evicted', 'undeleted'])(
 test('tiered queue: a new leader without a manifest delivers the jobs on its disk', async () => {
   const world = new ForkWorld('no manifest', {});
   await world.begin({ 'retention.ms': '-1', 'segment.bytes': '4096' });
-  world.controller.setMetadataVersion(18);
   await world.configure({ ...QUEUE, 'remote.storage.enable': 'true', 'local.retention.ms': '20000' });
   await world.write(numbered(3));
   await work(world, 3);

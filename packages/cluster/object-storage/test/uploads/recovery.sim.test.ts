@@ -140,7 +140,7 @@ test.for(['delete', 'compact'])(
   'recovery from the bucket: a retry is not doubled with cleanup.policy=%s',
   async (policy) => {
     const configs = { ...PAIR.configs, 'cleanup.policy': policy };
-    const world = await tieredWorld('retry', { ...PAIR, configs, level: 18 });
+    const world = await tieredWorld('retry', { ...PAIR, configs });
     const send = async (...sequences: number[]): Promise<number[]> => {
       const [stream, offsets] = [world.producer(world.leaderId), [] as number[]];
       for (const baseSequence of sequences) {
@@ -164,7 +164,6 @@ test.for(['delete', 'compact'])(
 test('recovery from the bucket: a producer goes on although its last batch was not uploaded', async () => {
   const world = new ForkWorld('goes on', {});
   await world.begin(PAIR.configs, PAIR.replicas);
-  world.controller.setMetadataVersion(18);
   await world.configure({ 'remote.storage.enable': 'true' });
   await world.uploaded();
   await world.lose(2);

@@ -8,10 +8,9 @@ import { expect, test } from 'vitest';
 type Job = readonly [text: string, delay?: string];
 
 class DelayWorld extends ShareWorld {
-  static async open(seed: string, level: number, share: BrokerConfig['share'] = {}): Promise<DelayWorld> {
+  static async open(seed: string, share: BrokerConfig['share'] = {}): Promise<DelayWorld> {
     const world = new DelayWorld(seed, share);
     await world.openWith(3, { 'share.auto.offset.reset': 'earliest' });
-    world.controller.setMetadataVersion(level);
     await world.run(500);
     return world;
   }
@@ -63,7 +62,7 @@ const LATER = Array.from(
 );
 
 test('delays: 25,000 delayed records hold up no due one, also after a change of the leader', async () => {
-  const world = await DelayWorld.open('many delays', 12);
+  const world = await DelayWorld.open('many delays');
   await world.send([...LATER.slice(0, 12_345), ['first'], ['soon', '30s'], ...LATER.slice(12_345), ['second']]);
   const sentMs = world.client.clock.wallMs();
   const member = new ShareMember(world, 'a');
@@ -84,19 +83,8 @@ test('delays: 25,000 delayed records hold up no due one, also after a change of 
   expect(await world.work(next)).toEqual([]);
 });
 
-test('delays: below level 12 a full partition says so, and goes on when the level is raised', async () => {
-  const world = await DelayWorld.open('delays below the level', 11);
-  await world.send([...LATER, ...LATER, ['due']]);
-  const member = new ShareMember(world, 'a');
-  expect(await world.work(member)).toEqual([]);
-  expect(world.logged('a share group gets no new records')).toHaveLength(1);
-  expect(await world.counts()).toMatchObject({ waiting: 1, delayed: 50_000, failed: undefined });
-  world.controller.setMetadataVersion(12);
-  expect(await world.work(member)).toEqual(['due']);
-});
-
 test('delays: those that cannot be read are counted, and logged once a minute', async () => {
-  const world = await DelayWorld.open('unreadable delays', 12);
+  const world = await DelayWorld.open('unreadable delays');
   const member = new ShareMember(world, 'a');
   for (const delay of ['1 hour', '3600000', 'soon']) {
     await world.send([
@@ -114,7 +102,7 @@ test('delays: those that cannot be read are counted, and logged once a minute', 
 });
 
 test('delays: one beyond the retention is reported when it is read, and when retention deletes it', async () => {
-  const world = await DelayWorld.open('delays beyond retention', 12);
+  const world = await DelayWorld.open('delays beyond retention');
   const configs = { 'retention.ms': '20000', 'segment.ms': '10000' };
   world.controller.commit(
     Object.entries(configs).map(([name, value]) => ({
@@ -142,7 +130,7 @@ test('delays: one beyond the retention is reported when it is read, and when ret
 
 test('delays: a broker limits their memory over all groups, says so, and loses no job', async () => {
   const bytesMax = 100_000;
-  const world = await DelayWorld.open('memory', 12, { delayedBytesMax: bytesMax });
+  const world = await DelayWorld.open('memory', { delayedBytesMax: bytesMax });
   const value = {
     resourceType: 'group',
     resourceName: 'h',

@@ -10,7 +10,6 @@ class DeletingWorld extends ShareWorld {
   static async open(): Promise<DeletingWorld> {
     const world = new DeletingWorld('deleted while read');
     await world.openWith(1, { 'share.auto.offset.reset': 'earliest' });
-    world.controller.setMetadataVersion(17);
     world.controller.setConfig('jobs', 'queue.groups', 'g');
     await world.run(500);
     for (const job of JOBS) await world.producer(1).produce(world.topicId, [job]);

@@ -1,9 +1,7 @@
 import { errorCodeFromNumber, errorNumber, pureChecksum, utf8Decode, utf8Encode } from '@moldau/base';
 import { ACCEPT, REJECT, RELEASE, RENEW, recordsOf, ShareMember, ShareWorld } from '@moldau/broker/test-support';
-import { SHARE_STATE_TOPIC } from '@moldau/coordinators';
 import {
   alterShareGroupOffsets,
-  apiVersions,
   deleteGroups,
   deleteShareGroupOffsets,
   describeShareGroupOffsets,
@@ -339,24 +337,6 @@ describe('share groups', () => {
     expect(await remove()).toBeUndefined();
     expect(await remove()).toBe('GROUP_ID_NOT_FOUND');
     await firstMember(world);
-  });
-
-  test('they exist only from level 6 of metadata.version on', async () => {
-    const world = new ShareWorld('share level');
-    await world.open(1);
-    const client = world.kafka(1);
-    const versions = async (): Promise<number[]> => {
-      const { apiKeys } = await client.ask(apiVersions, 4, { clientSoftwareName: 't', clientSoftwareVersion: '1' });
-      return apiKeys.map(({ apiKey }) => apiKey);
-    };
-    expect(await versions()).not.toContain(shareFetch.key);
-    world.topicId = world.controller.createTopic('jobs', [[1]]);
-    await world.run(500);
-    await expect(new ShareMember(world, 'a', 1).fetch()).rejects.toThrow('UNSUPPORTED_VERSION');
-    expect(world.controller.image.topicIds.get(SHARE_STATE_TOPIC)).toBeUndefined();
-    world.controller.setMetadataVersion(6);
-    await world.run(500);
-    expect(await versions()).toContain(shareFetch.key);
   });
 
   test('records with delivery headers wait for their time', async () => {

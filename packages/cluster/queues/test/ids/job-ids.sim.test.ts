@@ -34,7 +34,6 @@ class IdWorld extends ShareWorld {
   static async open(seed: string, brokers: number, share: BrokerConfig['share'] = {}): Promise<IdWorld> {
     const world = new IdWorld(seed, share);
     await world.openWith(brokers, { 'share.auto.offset.reset': 'earliest' });
-    world.controller.setMetadataVersion(17);
     await world.configure('queue.groups', 'g');
     return world;
   }
@@ -181,29 +180,22 @@ test('job ids: a new leader finds a delayed job after the window, and reads the 
   expect(await world.find('far')).toEqual([6002, 0]);
 });
 
-test.each([
-  { level: 18, again: '1>1', thirdTime: '0>2' },
-  { level: 17, again: '0>0 1>1', thirdTime: '0>0' },
-])(
-  'job ids: the next leader knows which are free by a cancellation, at level $level',
-  async ({ level, again, thirdTime }) => {
-    const world = await IdWorld.open('cancel', 3);
-    world.controller.setMetadataVersion(level);
-    await world.run(500);
-    await world.send(['a', 'b']);
-    const channel = world.client.rpc.connect(`broker-${world.leader}:19100`, { purpose: 'client', clientId: 'test' });
-    const request = {
-      groupId: 'g',
-      topicId: world.topicId,
-      partition: 0,
-      offset: 0,
-      change: 'cancel',
-      requestId: '',
-    } as const;
-    const cancelled = await world.settle(channel.call(ShareApiService.alterJob, request, { timeoutMs: 10_000 }));
-    expect(cancelled).toMatchObject({ outcome: 'changed', freesIds: level === 18 });
-    await world.failOver();
-    expect(dropped(await world.send(['a', 'b']))).toBe(again);
-    expect(dropped(await world.send(['a']))).toBe(thirdTime);
-  },
-);
+test('job ids: the next leader knows which are free by a cancellation', async () => {
+  const world = await IdWorld.open('cancel', 3);
+  await world.run(500);
+  await world.send(['a', 'b']);
+  const channel = world.client.rpc.connect(`broker-${world.leader}:19100`, { purpose: 'client', clientId: 'test' });
+  const request = {
+    groupId: 'g',
+    topicId: world.topicId,
+    partition: 0,
+    offset: 0,
+    change: 'cancel',
+    requestId: '',
+  } as const;
+  const cancelled = await world.settle(channel.call(ShareApiService.alterJob, request, { timeoutMs: 10_000 }));
+  expect(cancelled).toMatchObject({ outcome: 'changed', freesIds: true });
+  await world.failOver();
+  expect(dropped(await world.send(['a', 'b']))).toBe('1>1');
+  expect(dropped(await world.send(['a']))).toBe('0>2');
+});

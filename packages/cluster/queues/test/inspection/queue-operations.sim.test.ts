@@ -14,7 +14,6 @@ class QueueWorld extends ShareWorld {
   static async open(seed: string, configs: Record<string, string> = {}, seriesStepMs?: number): Promise<QueueWorld> {
     const world = new QueueWorld(seed, {}, { seriesStepMs });
     await world.openWith(3, { 'share.auto.offset.reset': 'earliest', 'share.record.lock.duration.ms': '600000' });
-    world.controller.setMetadataVersion(17);
     world.topicId = world.controller.createTopic(
       'mails',
       ALL.map((at) => [0, 1, 2].map((next) => ((at + next) % 3) + 1)),
@@ -139,14 +138,12 @@ test.each([
 );
 
 test.each([
-  { partition: 1, level: 18, total: 10 },
-  { partition: 0, level: 18, total: 10 },
-  { partition: 0, level: 17, total: 20 },
+  { partition: 1, total: 10 },
+  { partition: 0, total: 10 },
 ])(
-  'rate limit: after the leader of partition $partition has died at level $level, a window of 10 has $total',
-  async ({ partition, level, total }) => {
+  'rate limit: after the leader of partition $partition has died, a window of 10 has $total',
+  async ({ partition, total }) => {
     const world = await QueueWorld.open('failover', rate(10, 600_000));
-    world.controller.setMetadataVersion(level);
     for (const each of ALL) await world.send(each, 50);
     const times = world.watch();
     world.subscribe();
@@ -163,7 +160,6 @@ test.each([
 
 test('rate limit: a stored window outlasts a restart of all brokers, loses no permit, and ends on time', async () => {
   const world = await QueueWorld.open('stored', rate(300, 30_000));
-  world.controller.setMetadataVersion(18);
   await world.send(1, 100);
   const times = world.watch();
   world.subscribe();
@@ -185,7 +181,6 @@ test('rate limit: a stored window outlasts a restart of all brokers, loses no pe
 
 test('rate limit: jobs far below a stored limit share one write', async () => {
   const world = await QueueWorld.open('writes', rate(1_000_000, 3_600_000));
-  world.controller.setMetadataVersion(18);
   const writes = vi.spyOn(ShareStateClient.prototype, 'storeRateWindow');
   onTestFinished(() => writes.mockRestore());
   const times = world.watch();
@@ -259,13 +254,6 @@ test('jobs: a stored state is listed, a retry gets the first answer, and a mirro
     expect(await world.cancel(2)).toMatchObject({ errorCode: errorNumber('POLICY_VIOLATION') });
   }
   expect(opens).not.toHaveBeenCalled();
-});
-
-test('jobs: they are neither listed nor changed below level 17', async () => {
-  const world = new QueueWorld('level');
-  await world.openWith(1);
-  await expect(world.list()).rejects.toThrow('level 17');
-  await expect(world.cancel(0)).rejects.toThrow('level 17');
 });
 
 test('queue gauges: their sum is right without a worker, with one, and after a failover', async () => {

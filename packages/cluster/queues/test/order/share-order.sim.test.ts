@@ -4,10 +4,9 @@ import { BatchBuilder, JOB_GROUP, LETTER_ORIGIN } from '@moldau/records';
 import { expect, test } from 'vitest';
 
 /** Opens a cluster with one batch of jobs. The first letter of a job is its key, and its further words are its group and the origin of a dead letter. */
-async function worldWith(jobs: readonly string[], level: number, configs = {}): Promise<ShareWorld> {
+async function worldWith(jobs: readonly string[], configs = {}): Promise<ShareWorld> {
   const world = new ShareWorld('order');
   await world.openWith(3, { 'share.auto.offset.reset': 'earliest', ...configs });
-  world.controller.setMetadataVersion(level);
   await world.run(500);
   const builder = new BatchBuilder();
   for (const job of jobs) {
@@ -29,7 +28,7 @@ async function fetched(member: ShareMember): Promise<string[]> {
 }
 
 test("order by key: Kafka's members get one job of a key at a time, through a retry and a failover", async () => {
-  const world = await worldWith(['a0', 'a1', 'b2', 'a3', 'b4'], 17, { 'share.order': 'key' });
+  const world = await worldWith(['a0', 'a1', 'b2', 'a3', 'b4'], { 'share.order': 'key' });
   const [one, other] = [new ShareMember(world, 'one'), new ShareMember(world, 'other')];
   expect(await fetched(one)).toEqual(['a0', 'b2']);
   expect(await fetched(other)).toEqual([]);
@@ -50,7 +49,7 @@ test("order by key: Kafka's members get one job of a key at a time, through a re
 });
 
 test('order by key: a new leader delivers no later job while its predecessor may still deliver an earlier one', async () => {
-  const world = await worldWith(['a0', 'a1'], 17, { 'share.order': 'key' });
+  const world = await worldWith(['a0', 'a1'], { 'share.order': 'key' });
   expect(await fetched(new ShareMember(world, 'first'))).toEqual(['a0']);
   await world.settle(world.broker(world.leader).close());
   await world.run(3000);
@@ -69,10 +68,7 @@ test('order by key: a new leader delivers no later job while its predecessor may
   expect(world.scheduler.nowMs - startMs).toBeGreaterThan(250);
 });
 
-test.each([
-  [16, ['a', 'b g', 'c h', 'd h mails']],
-  [17, ['a', 'b g', 'd h mails']],
-])('a job that names its group: at level %i the group g gets %j', async (level, expected) => {
-  const world = await worldWith(['a', 'b g', 'c h', 'd h mails'], level);
-  expect(await fetched(new ShareMember(world, 'one'))).toEqual(expected);
+test('a job that names its group goes only to that group', async () => {
+  const world = await worldWith(['a', 'b g', 'c h', 'd h mails']);
+  expect(await fetched(new ShareMember(world, 'one'))).toEqual(['a', 'b g', 'd h mails']);
 });

@@ -4,7 +4,6 @@ import { expect, test } from 'vitest';
 
 test('fate window: a declared one holds beyond the retention of the topic, and then ends', async () => {
   const world = await QueueWorld.create('fate window', EXPIRING);
-  world.controller.setMetadataVersion(18);
   await world.run(200);
   const declared = defineQueue('g', { topic: defineTopic('q', { value: string() }), fateWindow: '15s' });
   await world.settle(world.user.ensureQueue(declared));

@@ -84,7 +84,6 @@ describe('limits of declared queues', () => {
   test('the history of a topic does not count for a new queue, which has its own limit', async () => {
     const world = await QueueWorld.create('history', { 'queue.groups': '' });
     await world.send(fillers(100));
-    world.controller.setMetadataVersion(18);
     const [rules, starts] = [QueueRules.create({ maxBytes: 10_000 }), [{ offset: 0, historyEnd: 100, leaderEpoch: 0 }]];
     world.controller.commit([
       { record: { kind: 'queue', value: QueueRecord.create({ name: 'g', topicId: world.topicId, rules, starts }) } },

@@ -6,9 +6,8 @@ import { expect, test } from 'vitest';
 const beats = defineQueue('beats', { value: string(), partitions: 2, replicationFactor: 3 });
 const EVERY_MS = 10_000;
 
-async function scheduled(level: number, missed: MissedTicks) {
-  const world = await QueueWorld.create(`${level} ${missed}`, {});
-  world.controller.setMetadataVersion(level);
+async function scheduled(missed: MissedTicks) {
+  const world = await QueueWorld.create(missed, {});
   await world.run(200);
   const queue = world.user.queue(beats);
   await world.settle(queue.schedules.set('beat', { every: EVERY_MS, value: 'v', missed }));
@@ -32,7 +31,7 @@ test.each([
   { missed: 'once', jobs: 1, later: [0, 8] },
   { missed: 'skip', jobs: 0, later: [3, 4, 5, 6, 7, 8] },
 ] as const)('ticks: without a worker, $missed leaves $jobs waiting and a problem', async ({ missed, jobs, later }) => {
-  const { world, ran, work, pass, waiting, problems } = await scheduled(18, missed);
+  const { world, ran, work, pass, waiting, problems } = await scheduled(missed);
   await pass(0);
   expect([await waiting(), problems()]).toEqual([jobs, []]);
   await pass(8);
@@ -47,21 +46,8 @@ test.each([
   expect(await waiting()).toBe(jobs);
 });
 
-test('ticks: below level 18 an overdue one is a problem, and the brokers take over from a worker when it is raised', async () => {
-  const { world, ran, work, pass, waiting, problems } = await scheduled(17, 'all');
-  await pass(6);
-  expect(await waiting()).toBe(0);
-  expect(problems()).toMatchObject([{ ...OVERDUE, cause: expect.stringContaining('below level 18') }]);
-  const worker = work();
-  await pass(7);
-  expect([worker.health().schedules?.state, problems()]).toEqual(['active', []]);
-  world.controller.setMetadataVersion(18);
-  await pass(9);
-  expect([worker.health().schedules?.state, ran.toSorted()]).toEqual(['brokers', [0, 1, 2, 3, 4, 5, 6, 7, 8, 9]]);
-});
-
 test('ticks: a definition cannot send jobs to the topic of another queue, and does not stop the others', async () => {
-  const { world, ran, work, pass, problems } = await scheduled(18, 'all');
+  const { world, ran, work, pass, problems } = await scheduled('all');
   const fields = { version: 1, topic: 'q', everyMs: 1_000, missed: 'once', key: null, value: '', sinceMs: 0 };
   const record = { key: 'schedule/stray', value: JSON.stringify(fields) };
   await world.settle(world.user.producer({ key: string(), value: string() }).send('beats.schedules', record));
@@ -72,7 +58,7 @@ test('ticks: a definition cannot send jobs to the topic of another queue, and do
 });
 
 test('ticks: a broker does not hold far more schedules than a queue may have', NIGHTLY, async () => {
-  const { world, problems } = await scheduled(18, 'once');
+  const { world, problems } = await scheduled('once');
   const producer = world.user.producer({ key: string(), value: string() });
   const send = (index: number) =>
     producer.send('beats.schedules', { key: `schedule/${index}`, value: '{"version":2}' });

@@ -6,19 +6,12 @@ import { expect, test } from 'vitest';
 
 const topic = defineTopic('q', { value: string() });
 
-test('queue declaration: a queue of level 17 keeps its jobs and limits, also when it is stored at level 18', async () => {
-  const world = await QueueWorld.create('upgrade', {});
+test('queue declaration: a queue that is only configs keeps its jobs and limits when a worker stores it', async () => {
+  const world = await QueueWorld.create('upgrade', { 'queue.max.bytes': '2000000' });
   const version = (maxBytes: number) => defineQueue('g', { topic, maxBytes });
   const queue = () => declaredQueue(world.controller.image, 'q', 'g');
-  await world.settle(world.user.ensureQueue(version(2e6)));
-  const late = defineQueue('late', { topic, from: 'latest' });
-  await expect(world.settle(world.user.ensureQueue(late))).rejects.toThrow('level 18');
-  for (const level of [17, 18]) {
-    world.controller.setMetadataVersion(level);
-    await world.run(200);
-    await world.settle(world.user.queue(version(1e6)).send(`at ${level}`));
-    expect(queue()).toMatchObject({ isStored: false, maxBytes: 2e6 });
-  }
+  await world.send([['one'], ['two']]);
+  expect(queue()).toMatchObject({ isStored: false, maxBytes: 2e6 });
   world.user.worker(version(2e6), {}, ({ value }) => world.ran.push(value));
   await world.until(() => world.ran.length === 2);
   expect(queue()).toMatchObject({ isStored: true, maxBytes: 2e6, keepsFailed: true });
@@ -28,7 +21,6 @@ test('queue declaration: a queue of level 17 keeps its jobs and limits, also whe
 
 test('queue declaration: jobs that get the offsets of lost history are not skipped', async () => {
   const world = await QueueWorld.create('lost history', {});
-  world.controller.setMetadataVersion(18);
   await world.send([['history']]);
   await world.run(200);
   await world.settle(world.user.ensureQueue(defineQueue('late', { topic, from: 'latest' })));

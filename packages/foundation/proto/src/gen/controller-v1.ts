@@ -2771,18 +2771,22 @@ export interface ContinueRestoreRequest {
   /** ACLs, credentials, quotas and configs of groups. */
   readonly records: readonly MetadataRecord[];
   readonly isLast: boolean;
+  /** The level of a restore point from before level 18. The last step converts its topics and queues. */
+  readonly pointLevel: number | undefined;
 }
 export const ContinueRestoreRequest: MessageCodec<ContinueRestoreRequest> = messageCodec<ContinueRestoreRequest>({
-  empty: () => ({ fence: undefined, records: [], isLast: false }),
+  empty: () => ({ fence: undefined, records: [], isLast: false, pointLevel: undefined }),
   write(w, m) {
     if (m.fence !== undefined) writeNested(w, 10, StorageCoordinatorFence, m.fence);
     for (const item of m.records) writeNested(w, 18, MetadataRecord, item);
     if (m.isLast !== false) w.uint32(24).bool(m.isLast);
+    if (m.pointLevel !== undefined) w.uint32(32).int32(m.pointLevel);
   },
   read(r, end) {
     let fence: StorageCoordinatorFence | undefined = undefined;
     const records: MetadataRecord[] = [];
     let isLast: boolean = false;
+    let pointLevel: number | undefined = undefined;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -2795,11 +2799,14 @@ export const ContinueRestoreRequest: MessageCodec<ContinueRestoreRequest> = mess
         case 24:
           isLast = r.bool();
           break;
+        case 32:
+          pointLevel = r.int32();
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { fence, records, isLast };
+    return { fence, records, isLast, pointLevel };
   },
 });
 
@@ -3325,9 +3332,11 @@ export interface DescribeQuorumResponse {
   readonly nodeId: number;
   /** Only the leader tells it, and only to nodes. */
   readonly history: MetadataHistory | undefined;
+  /** Whether the responding node is the active controller, at level 18 or more. Version 0.3.0 does not tell it. */
+  readonly isConverted: boolean;
 }
 export const DescribeQuorumResponse: MessageCodec<DescribeQuorumResponse> = messageCodec<DescribeQuorumResponse>({
-  empty: () => ({ clusterId: '', leaderId: 0, epoch: 0, commitOffset: 0, voters: [], observers: [], nodeId: 0, history: undefined }),
+  empty: () => ({ clusterId: '', leaderId: 0, epoch: 0, commitOffset: 0, voters: [], observers: [], nodeId: 0, history: undefined, isConverted: false }),
   write(w, m) {
     if (m.clusterId !== '') w.uint32(10).string(m.clusterId);
     if (m.leaderId !== 0) w.uint32(16).int32(m.leaderId);
@@ -3337,6 +3346,7 @@ export const DescribeQuorumResponse: MessageCodec<DescribeQuorumResponse> = mess
     for (const item of m.observers) writeNested(w, 50, QuorumReplica, item);
     if (m.nodeId !== 0) w.uint32(56).int32(m.nodeId);
     if (m.history !== undefined) writeNested(w, 114, MetadataHistory, m.history);
+    if (m.isConverted !== false) w.uint32(120).bool(m.isConverted);
   },
   read(r, end) {
     let clusterId: string = '';
@@ -3347,6 +3357,7 @@ export const DescribeQuorumResponse: MessageCodec<DescribeQuorumResponse> = mess
     const observers: QuorumReplica[] = [];
     let nodeId: number = 0;
     let history: MetadataHistory | undefined = undefined;
+    let isConverted: boolean = false;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -3374,11 +3385,14 @@ export const DescribeQuorumResponse: MessageCodec<DescribeQuorumResponse> = mess
         case 114:
           history = readNested(r, MetadataHistory);
           break;
+        case 120:
+          isConverted = r.bool();
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { clusterId, leaderId, epoch, commitOffset, voters, observers, nodeId, history };
+    return { clusterId, leaderId, epoch, commitOffset, voters, observers, nodeId, history, isConverted };
   },
 });
 

@@ -25,7 +25,6 @@ class Groups extends GroupWorld {
   static async open(...of: ConstructorParameters<typeof GroupWorld>): Promise<Groups> {
     const world = new Groups(...of);
     await world.openWith(3);
-    world.controller.setMetadataVersion(6);
     await world.run(500);
     return world;
   }
@@ -237,30 +236,26 @@ test('share groups: a stall of the leader does not count for the locks', async (
   expect(await member.acknowledge(1)).toBe('INVALID_RECORD_STATE');
 });
 
-test.each([17, 18])(
-  'share groups: a large state of level %i outlives its coordinator, and leaves no key',
-  async (level) => {
-    const world = await Shares.open('parts');
-    world.controller.setMetadataVersion(level);
-    await world.store({});
-    await world.write({ batches: Array.from({ length: 2000 }, (_, index) => released(2 * index)) });
-    for (let sequence = 3; sequence < 60; sequence++)
-      await world.write({ sequence, batches: [released(4 * sequence, 2)] });
-    const before = world.state?.batches;
-    await moveCoordinator(world, world.place);
-    expect(world.state?.batches).toEqual(before);
-    await world.settle(world.broker(1).share.states.reset('g', [{ ...world.key, startOffset: -1 }]));
-    const { log } = present(world.broker(world.coordinatorId).replica(world.place.topicId, 0), 'the replica');
-    const last = new Map<string | undefined, Uint8Array | null>();
-    for (let from = log.startOffset; from < log.endOffset; ) {
-      const read = await world.settle(
-        Promise.resolve(log.read(from, { maxBytes: 1e6, end: log.endOffset, minOneBatch: true })),
-      );
-      for (const part of read.parts)
-        for (const { header, position } of splitBatches(part))
-          for (const { key, value } of readBatchRecords(part, header, position)) last.set(key?.join(), value);
-      from = read.nextOffset;
-    }
-    expect([...last.values()]).toEqual(Array(level === 18 ? 5 : 2).fill(null));
-  },
-);
+test('share groups: a large state outlives its coordinator, and leaves no key', async () => {
+  const world = await Shares.open('parts');
+  await world.store({});
+  await world.write({ batches: Array.from({ length: 2000 }, (_, index) => released(2 * index)) });
+  for (let sequence = 3; sequence < 60; sequence++)
+    await world.write({ sequence, batches: [released(4 * sequence, 2)] });
+  const before = world.state?.batches;
+  await moveCoordinator(world, world.place);
+  expect(world.state?.batches).toEqual(before);
+  await world.settle(world.broker(1).share.states.reset('g', [{ ...world.key, startOffset: -1 }]));
+  const { log } = present(world.broker(world.coordinatorId).replica(world.place.topicId, 0), 'the replica');
+  const last = new Map<string | undefined, Uint8Array | null>();
+  for (let from = log.startOffset; from < log.endOffset; ) {
+    const read = await world.settle(
+      Promise.resolve(log.read(from, { maxBytes: 1e6, end: log.endOffset, minOneBatch: true })),
+    );
+    for (const part of read.parts)
+      for (const { header, position } of splitBatches(part))
+        for (const { key, value } of readBatchRecords(part, header, position)) last.set(key?.join(), value);
+    from = read.nextOffset;
+  }
+  expect([...last.values()]).toEqual(Array(5).fill(null));
+});

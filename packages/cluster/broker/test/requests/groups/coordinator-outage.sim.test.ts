@@ -25,12 +25,11 @@ class OutageWorld extends BrokerWorld {
   override expectsOutages = true;
   topicId = '';
 
-  static async open(seed: string, level = 10): Promise<OutageWorld> {
+  static async open(seed: string): Promise<OutageWorld> {
     const two = { topicPartitions: 2 };
     const groups = { ...two, offsetsRetentionCheckMs: 5000, offsetsRetentionMs: 200_000 };
     const world = new OutageWorld(seed, { groups, transactions: two, share: two });
     await world.open(3);
-    world.controller.setMetadataVersion(level);
     world.topicId = world.controller.createTopic('t', [BROKERS, BROKERS]);
     for (const name of [OFFSETS, '__transaction_state', '__share_group_state'])
       world.controller.createTopic(name, [BROKERS, BROKERS], { 'cleanup.policy': 'compact' });
@@ -181,13 +180,6 @@ describe('coordinator outage', () => {
     world.controller.setClusterConfig(SKIPPED_RECORDS, `${OFFSETS}:${world.placeOf(OFFSETS, 'a').partition}:0`);
     await world.run(1000);
     expect(world.committed('a')).toEqual([undefined, 6]);
-  });
-
-  test('below level 10 an unreadable record is left out, as older brokers do', async () => {
-    const world = await OutageWorld.open('level', 9);
-    await world.commit('a', 0, 5);
-    await storeRecords(world, world.placeOf(OFFSETS, 'a'), [{ key: offsetKey('a', 0), value: UNREADABLE }]);
-    expect(world.committed('a')).toEqual([5, undefined]);
   });
 
   const member = { instanceId: null, clientId: '', clientHost: '', rebalanceTimeoutMs: 1000 };

@@ -191,31 +191,8 @@ test('offsets: a new topic with the same name starts without committed offsets',
   expect(world.committed(await world.coordinator('g'), 'g')).toBeUndefined();
 });
 
-test('group log: a trim keeps the state, and a replay of the rest restores it', async () => {
-  const world = new GroupWorld('trim', { trimBytesMin: 20_000, topicPartitions: 1 });
-  await world.openWith(3);
-  const id = await world.coordinatorId('g');
-  const groups = world.broker(id).groups;
-  const { memberId, generation } = await world.stable(groups, 'g');
-  await world.settle(world.commit(groups, 'old', 99));
-  for (let offset = 0; offset < 400; offset++) {
-    const from = { memberId, generation, partition: offset % 4 };
-    const error = await world.settle(world.commit(groups, 'g', offset, from));
-    expect(error).toBeUndefined();
-    groups.heartbeat('g', { memberId, generation, instanceId: null });
-  }
-  await world.run(1000);
-  const topicId = world.controller.image.topicIds.get(OFFSETS_TOPIC) ?? '';
-  expect(world.replica(id, topicId)?.startOffset).toBeGreaterThan(100);
-  const before = world.state(id, 0);
-  world.kill(id);
-  const nextId = await world.coordinatorId('g');
-  expect(world.state(nextId, 0)).toEqual(before);
-  expect(world.committed(world.broker(nextId).groups, 'old')).toBe(99);
-});
-
-test('group log: from level 6 on, it is compacted instead of trimmed, and keeps state and time', async () => {
-  const world = new GroupWorld('compacted', { trimBytesMin: 8000, topicPartitions: 1, topicSegmentBytes: 4096 });
+test('group log: it is compacted, and keeps state and time', async () => {
+  const world = new GroupWorld('compacted', { topicPartitions: 1, topicSegmentBytes: 4096 });
   await world.openWith(3);
   world.controller.setClusterConfig('log.cleaner.backoff.ms', '500');
   const id = await world.coordinatorId('g');
@@ -227,12 +204,7 @@ test('group log: from level 6 on, it is compacted instead of trimmed, and keeps 
   };
   await world.settle(world.commit(groups, 'old', 99));
   await fill();
-  const trimmedTo = world.replica(id, topicId)?.startOffset ?? 0;
-  expect(trimmedTo).toBeGreaterThan(100);
-  world.controller.setMetadataVersion(6);
-  world.controller.setConfig(OFFSETS_TOPIC, 'cleanup.policy', 'compact');
-  await fill();
-  expect(world.replica(id, topicId)?.startOffset).toBe(trimmedTo);
+  expect(world.replica(id, topicId)?.startOffset).toBe(0);
   const compactions = [...world.broker(id).metrics.samples()].find(
     ({ name }) => name === 'moldau_log_compactions_total',
   );

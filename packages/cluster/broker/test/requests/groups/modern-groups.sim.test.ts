@@ -26,17 +26,13 @@ import { GroupWorld } from '../../support/group-world.ts';
 
 type Heartbeat = RequestInput<typeof consumerGroupHeartbeat>;
 
-/** Level of `metadata.version` from which on the coordinator assigns partitions. */
-const LEVEL = 6;
-
 class World extends GroupWorld {
   constructor(seed: string, groups: Partial<GroupSettings> = {}) {
     super(seed, groups);
   }
 
-  async start(brokers: number, level: number = LEVEL): Promise<void> {
+  async start(brokers: number): Promise<void> {
     await this.openWith(brokers);
-    this.controller.setMetadataVersion(level);
     await this.run(500);
   }
 
@@ -60,15 +56,6 @@ class World extends GroupWorld {
 function errorOf({ errorCode }: { readonly errorCode: number }): string | undefined {
   return errorCode === 0 ? undefined : errorCodeFromNumber(errorCode);
 }
-
-test('server-side assignment: it is rejected below its level of metadata.version', async () => {
-  const world = new World('level');
-  await world.start(1, LEVEL - 1);
-  const response = await world.joins('a');
-  expect(errorOf(response)).toBe('UNSUPPORTED_VERSION');
-  expect(response.errorMessage).toContain('metadata.version');
-  expect((await world.coordinator('g')).list().groups).toEqual([]);
-});
 
 test('server-side assignment: members, epochs and partitions survive a failover', async () => {
   const world = new World('failover');

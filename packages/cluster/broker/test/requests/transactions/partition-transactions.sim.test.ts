@@ -38,9 +38,8 @@ class PartitionTransactionWorld extends BrokerWorld {
     this.coordinator = coordinator;
   }
 
-  async start(brokers = 1, level = 6): Promise<void> {
+  async start(brokers = 1): Promise<void> {
     await this.open(brokers);
-    this.controller.setMetadataVersion(level);
     const ids = Array.from({ length: brokers }, (_, index) => index + 1);
     this.topicId = this.controller.createTopic('t', [ids], { 'retention.ms': '-1' });
     await this.until(() => this.replica(1, this.topicId)?.serves === true);
@@ -164,17 +163,12 @@ test.each<[ErrorCode, number, ErrorCode]>([
   expect(world.replica(1, world.topicId)?.endOffset).toBe(0);
 });
 
-test('transactions: batches that need none are rejected, and those of older levels', async () => {
+test('transactions: batches that need none are rejected', async () => {
   const world = new PartitionTransactionWorld('refusals');
   await world.start();
   expect(await world.produce(batch(0), 13, null)).toBe(errorNumber('TRANSACTIONAL_ID_AUTHORIZATION_FAILED'));
   expect(await world.produce(batch(0))).toBe(0);
   expect(await world.produce(batch(1, 0, false))).toBe(errorNumber('INVALID_TXN_STATE'));
-  const older = new PartitionTransactionWorld('older');
-  await older.start(1, 5);
-  expect(await older.produce(batch(0))).toBe(errorNumber('INVALID_RECORD'));
-  expect(await older.mark(1, true)).toBe(errorNumber('UNSUPPORTED_VERSION'));
-  expect(older.coordinator.asked).toEqual([]);
 });
 
 test.each<[boolean, ErrorCode]>([

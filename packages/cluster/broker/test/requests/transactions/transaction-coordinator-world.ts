@@ -29,7 +29,6 @@ export class TransactionCoordinatorWorld extends BrokerWorld {
 
   async openAll(): Promise<void> {
     await this.open(BROKERS.length);
-    this.controller.setMetadataVersion(6);
     this.topicId = this.controller.createTopic('t', [
       [1, 2, 3],
       [2, 3, 1],

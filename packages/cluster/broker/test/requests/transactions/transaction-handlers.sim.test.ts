@@ -12,7 +12,6 @@ import {
 } from '@moldau/kafka-protocol';
 import { ApiService, EndTransactionRequest, InitProducerIdRequest, ListTransactionsRequest } from '@moldau/proto';
 import { expect, test } from 'vitest';
-import { BrokerWorld } from '../../support/broker-world.ts';
 import type { KafkaTestClient } from '../../support/kafka-test-client.ts';
 import { TIMEOUT_MS, TransactionCoordinatorWorld } from './transaction-coordinator-world.ts';
 
@@ -53,17 +52,6 @@ test('FindCoordinator: every version names the coordinator of a group and of a t
     expect(await ask(1)).toMatchObject({ errorCode: 0, nodeId, host: `broker-${nodeId}`, port: 9092 });
     expect(await ask(3)).toMatchObject({ errorCode: errorNumber('INVALID_REQUEST'), nodeId: -1 });
   }
-});
-
-test('FindCoordinator: below level 6 a transactional id has no coordinator, and the log has the reason', async () => {
-  const world = new BrokerWorld('level', {}, {});
-  await world.open(1);
-  const found = await world.kafka(1).ask(findCoordinator, 3, { key: 'x', keyType: 1 });
-  expect(found).toMatchObject({
-    errorCode: errorNumber('INVALID_REQUEST'),
-    errorMessage: expect.stringContaining('6'),
-  });
-  expect(world.ring.events().some(({ event }) => event.startsWith('transactions are rejected'))).toBe(true);
 });
 
 test('InitProducerId: every version starts a producer, and from version 3 on it may continue', async () => {

@@ -100,7 +100,6 @@ test('transaction offsets: deletion and expiry leave pending offsets alone', asy
 
 test('transaction offsets: the partition of the group is added to the transaction first', async () => {
   const world = await open('added');
-  const level = { name: 'metadata.version', level: 6 };
   const asked: PartitionInTransaction[] = [];
   const transactionPartitions = {
     add: (partition: PartitionInTransaction) => {
@@ -111,10 +110,6 @@ test('transaction offsets: the partition of the group is added to the transactio
   const offsets = [{ topic: 't', topicId: '', partition: 0, offset: 2, leaderEpoch: 0, metadata: '' }];
   const member = { memberId: '', instanceId: null, generation: -1 };
   const request = { ...PRODUCER, ...member, transactionalId: 'app', verifyOnly: false, offsets };
-  const old = await world.coordinatorWith(transactionPartitions);
-  expect(await world.settle(old.commitInTransaction('g', request))).toEqual(['UNSUPPORTED_VERSION']);
-  world.controller.commit([{ record: { kind: 'featureLevel', value: level } }]);
-  await world.run(500);
   const groups = await world.coordinatorWith(transactionPartitions);
   expect(await world.settle(groups.commitInTransaction('g', { ...request, generation: 4 }))).toEqual([
     'ILLEGAL_GENERATION',
@@ -130,7 +125,6 @@ test('transaction offsets: the partition of the group is added to the transactio
 
 test('transaction offsets: a commit that a marker has overtaken is rejected, and begins no transaction', async () => {
   const world = await open('overtaken');
-  world.controller.setMetadataVersion(6);
   await world.run(500);
   const responses: (() => void)[] = [];
   const groups = await world.coordinatorWith({

@@ -9,6 +9,7 @@ import {
   type ClusterImage,
   inSyncMinimum,
   meetsMinimum,
+  oldLevelOf,
   problemOf,
   topicByName,
   topicSizeProblem,
@@ -167,10 +168,17 @@ export class Restore implements CoordinatorTask {
 
   async #continue({ point, ageMs }: StoredRestore): Promise<void> {
     const coordinator = this.#coordinator;
-    const add = (records: readonly MetadataRecord[], isLast: boolean): Promise<void> =>
-      askAsCoordinator(coordinator, ControllerService.continueRestore, (fence) => ({ fence, records, isLast }));
     this.#step = 'reading the point';
-    const { settings, topics } = this.#plan(await openPoint(coordinator.context, point), ageMs);
+    const opened = await openPoint(coordinator.context, point);
+    const { settings, topics } = this.#plan(opened, ageMs);
+    const pointLevel = oldLevelOf(opened.image);
+    const add = (records: readonly MetadataRecord[], isLast: boolean): Promise<void> =>
+      askAsCoordinator(coordinator, ControllerService.continueRestore, (fence) => ({
+        fence,
+        records,
+        isLast,
+        pointLevel,
+      }));
     this.#step = 'adding ACLs, users and quotas';
     for (const step of splitBySize(settings, STEP_BYTES_MAX, (record) => MetadataRecord.encode(record).length))
       await add(step, false);

@@ -17,7 +17,6 @@ export class ForkWorld extends PointWorld {
   ): Promise<ForkWorld> {
     const world = new ForkWorld(seed, tuning);
     await world.begin({ ...configs, 'segment.bytes': '4096' });
-    world.controller.setMetadataVersion(16);
     await world.configure({ 'remote.storage.enable': 'true' });
     await world.uploaded();
     return world;

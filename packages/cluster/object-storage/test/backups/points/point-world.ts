@@ -28,7 +28,6 @@ export class PointWorld extends TieredWorld {
   ): Promise<PointWorld> {
     const world = new PointWorld(seed, { extentBytes: 20_000, ...tuning });
     await world.begin(configs);
-    world.controller.setMetadataVersion(16);
     await world.set({ 'backup.enable': 'true', 'backup.interval.ms': '1000' });
     await world.nextPoint();
     return world;

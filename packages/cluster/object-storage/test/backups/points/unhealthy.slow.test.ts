@@ -73,7 +73,6 @@ const namesOf = ({ leftOut }: PointEntry): string[] => leftOut.map(({ topic }) =
 describe('restore points beside something unhealthy', () => {
   test('a demoted broker that leads nothing delays no point', async () => {
     const { world, coordinator, other, bad } = await cluster('demoted');
-    world.controller.setMetadataVersion(18);
     for (const id of [coordinator, other]) world.network.partition(`broker-${bad}`, `broker-${id}`);
     await world.until(() => world.broker(bad).inspect().image.brokers.get(bad)?.demotion !== undefined);
     // The client has not heard of the demotion, and must not ask that broker to pass its request on.

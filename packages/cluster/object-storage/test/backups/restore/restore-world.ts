@@ -12,27 +12,25 @@ interface Setup {
   readonly beside?: TieredWorld;
   readonly brokers?: number;
   /** Default 16. */
-  readonly level?: number;
   readonly tuning?: Partial<StorageTuning>;
   readonly secrets?: readonly string[];
 }
 
-/** A cluster at level 16, with an admin client. */
+/** A cluster with an admin client. */
 export class RestoreWorld extends TieredWorld {
   readonly admin: Admin = new Client(this.client, { bootstrap: ['broker-1:19100'] }).admin();
 
   static async empty(
     seed: string,
-    { beside, brokers = 1, secrets = ['secret'], level = 16, tuning }: Setup = {},
+    { beside, brokers = 1, secrets = ['secret'], tuning }: Setup = {},
   ): Promise<RestoreWorld> {
     const world = new RestoreWorld(seed, { garbageCollectionMs: GARBAGE_COLLECTION_MS, ...tuning }, beside);
-    const { storageOf, controller } = world;
+    const { storageOf } = world;
     world.storageOf = (ports, id) => ({
       ...present(storageOf(ports, id), 'the storage'),
       secrets: secrets.map((text) => storageSecret(ports.crypto, text)),
     });
     await world.open(0);
-    controller.setMetadataVersion(level);
     for (let id = 1; id <= brokers; id++) await world.start(id);
     return world;
   }

@@ -44,6 +44,7 @@ export type ClusterProblemKind =
   | 'zone-drained'
   | 'replicas-share-host'
   | 'internal-topic-unsafe'
+  | 'compaction-held'
   | 'unit-in-several-racks'
   | 'under-replicated'
   | 'storage-unavailable'

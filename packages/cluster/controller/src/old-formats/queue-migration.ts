@@ -1,14 +1,14 @@
 import { topicNameProblem } from '@moldau/base';
 import { type ClusterImage, queueRecord, shareGroupConfig, topicConfig } from '@moldau/metadata';
 import { type MetadataRecord, QueueRecord, QueueRules } from '@moldau/proto';
-import { missingConfigs } from './queue-configs.ts';
+import { missingConfigs } from '../managers/queue-configs.ts';
 
 /** Maximum number of declarations in the batch, of up to 600 bytes each. Workers store those of further queues. */
 const MIGRATED_MAX = 10_000;
 
 /**
- * Returns the declarations of the queues that clients have set up below level 18. Their limits stay configs, because
- * clients of 0.2 change them that way. A mirror's copy gets the declaration of its source.
+ * Returns the declarations of the queues that clients have set up below level 18. Their limits stay configs. A
+ * queue that gets none here still works by its configs, until its first worker or its mirror stores the declaration.
  */
 export function migratedQueues(image: ClusterImage): MetadataRecord[] {
   const listed = [...image.configs.values()]

@@ -1,0 +1,2 @@
+export { Conversion } from './conversion.ts';
+export { withConvertedPoint } from './converted-records.ts';
