@@ -1,4 +1,4 @@
-import { errorNumber, parseAddress } from '@moldau/base';
+import { errorNumber } from '@moldau/base';
 import { apiVersions, consumerGroupHeartbeat, shareFetch } from '@moldau/kafka-protocol';
 import { describe, expect, test } from 'vitest';
 import { BrokerWorld } from '../support/broker-world.ts';
@@ -6,7 +6,7 @@ import { BrokerWorld } from '../support/broker-world.ts';
 async function clientOfBrokerWithoutMetadata() {
   const world = new BrokerWorld('no metadata', {}, {});
   await world.open(1);
-  world.network.partition('broker-2', parseAddress(world.controller.address).host);
+  world.controller.feedRejection = 'lags';
   await world.startBroker(2);
   return world.kafka(2);
 }

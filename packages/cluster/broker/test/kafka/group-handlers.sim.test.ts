@@ -170,17 +170,20 @@ test.each(range(2, 10))('OffsetCommit v%i: an offset is committed and fetched wi
   }
 });
 
-test.each(range(0, 6))('TxnOffsetCommit v%i: is rejected before the cluster allows transactions', async (version) => {
-  const { client, world } = await opened();
-  const partitions = [{ partitionIndex: 1, committedOffset: 42, committedMetadata: 'note' }];
-  const topics = [version < 6 ? { name: 't', partitions } : { topicId: world.topicId, partitions }];
-  const producer = { transactionalId: 'app', producerId: 1, producerEpoch: 0 };
-  const response = await client.ask(txnOffsetCommit, version, { ...producer, groupId: 'g', topics });
-  expect(response.topics[0]).toMatchObject(version < 6 ? { name: 't' } : { topicId: world.topicId });
-  expect(response.topics[0]?.partitions).toEqual([
-    { partitionIndex: 1, errorCode: errorNumber('UNSUPPORTED_VERSION') },
-  ]);
-});
+test.each(range(0, 6))(
+  'TxnOffsetCommit v%i: is rejected for a producer without a transactional id of its own',
+  async (version) => {
+    const { client, world } = await opened();
+    const partitions = [{ partitionIndex: 1, committedOffset: 42, committedMetadata: 'note' }];
+    const topics = [version < 6 ? { name: 't', partitions } : { topicId: world.topicId, partitions }];
+    const producer = { transactionalId: 'app', producerId: 1, producerEpoch: 0 };
+    const response = await client.ask(txnOffsetCommit, version, { ...producer, groupId: 'g', topics });
+    expect(response.topics[0]).toMatchObject(version < 6 ? { name: 't' } : { topicId: world.topicId });
+    expect(response.topics[0]?.partitions).toEqual([
+      { partitionIndex: 1, errorCode: errorNumber('INVALID_PRODUCER_ID_MAPPING') },
+    ]);
+  },
+);
 
 test('OffsetCommit and OffsetFetch: an unknown topic id is rejected for each partition', async () => {
   const { client } = await opened();

@@ -218,7 +218,7 @@ describe('UpdateFeatures', () => {
   });
 
   test.each([
-    ['an unknown feature', [at('group.version', 1)], 'INVALID_UPDATE_VERSION'],
+    ['an unknown feature', [at('no.such.version', 1)], 'INVALID_UPDATE_VERSION'],
     ['a level below 0', [at(METADATA_VERSION, -1)], 'INVALID_UPDATE_VERSION'],
     ['a level that this broker does not support', [at(METADATA_VERSION, 99)], 'INVALID_UPDATE_VERSION'],
     ['an unknown upgrade type', [at(METADATA_VERSION, 1, 4)], 'INVALID_UPDATE_VERSION'],

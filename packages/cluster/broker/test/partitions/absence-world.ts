@@ -30,7 +30,8 @@ export class AbsenceWorld extends QueueWorld {
     world.controller.setClusterConfig('log.cleaner.backoff.ms', '500');
     world.controller.setMetadataVersion(level);
     world.topicId = world.controller.createTopic('q', [[1, 2, 3]], { 'min.insync.replicas': '1', ...configs });
-    await world.run(500);
+    // The cleaners finish their default pause first.
+    await world.run(15_000);
     return world;
   }
 

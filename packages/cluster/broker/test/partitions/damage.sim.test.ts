@@ -1,9 +1,9 @@
-import { errorNumber } from '@moldau/base';
+import { errorNumber, RequestError } from '@moldau/base';
 import { ControllerService } from '@moldau/proto';
 import { expect, test } from 'vitest';
 import { BrokerWorld, batchOf } from '../support/broker-world.ts';
 
-const LOG = { tailBytesMax: 1000, checkpointBytes: 2000, checkpointMs: 50 };
+const LOG = { sharedLogBytesMax: 0, tailBytesMax: 1000, checkpointBytes: 2000, checkpointMs: 50 };
 
 async function filled(seed: string, replicas = [[1, 2, 3]], log = {}): Promise<[BrokerWorld, string]> {
   const world = new BrokerWorld(seed, { log: { ...LOG, ...log } });
@@ -298,15 +298,16 @@ test('replaced directory: a disk that comes back does not restore outdated repli
   expect(verdicts?.sort()).toEqual(['crashed-intact', 'damaged']);
 });
 
-/** Starts the broker without contact to the controller, and ends it again. */
+/** Starts the broker without a registration, and ends it again. */
 async function startAlone(world: BrokerWorld, id: number, end: 'stopped' | 'killed'): Promise<void> {
-  const host = `broker-${id}`;
-  world.network.partition(host, 'controller');
+  world.controller.intercept(ControllerService.registerBroker, () => {
+    throw new RequestError('REQUEST_TIMED_OUT', 'the controller is busy');
+  });
   const broker = await world.startBroker(id);
   await world.run(300);
   if (end === 'stopped') await world.settle(broker.close());
   world.kill(id);
-  world.network.heal(host, 'controller');
+  world.controller.intercept(ControllerService.registerBroker, undefined);
 }
 
 test.each(['stopped', 'killed'] as const)(

@@ -15,6 +15,7 @@ test.each(levels)(
   async (level, set) => {
     const world = new BrokerWorld(`min isr raised ${level}`);
     await world.open(2);
+    world.controller.turnOffDemotions();
     const topicId = world.controller.createTopic('t', [[1, 2]]);
     set(world, '1');
     await world.until(() => world.replica(1, topicId)?.serves === true);

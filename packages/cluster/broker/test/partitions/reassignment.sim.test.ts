@@ -13,7 +13,7 @@ async function cluster(
   replicas: readonly number[] = [1, 2],
   brokers = 4,
 ): Promise<[BrokerWorld, string]> {
-  const world = new BrokerWorld(seed, {}, {});
+  const world = new BrokerWorld(seed, { log: { sharedLogBytesMax: 0 } }, {});
   await world.open(brokers);
   const topicId = world.controller.createTopic('t', [replicas], { 'min.insync.replicas': '2' });
   await world.until(() => world.replica(replicas[0] ?? 1, topicId)?.serves === true);

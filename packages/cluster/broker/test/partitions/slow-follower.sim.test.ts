@@ -19,6 +19,7 @@ class Cluster {
     const cluster = new Cluster(seed);
     const { world } = cluster;
     await world.open(0);
+    world.controller.turnOffDemotions();
     prepare?.(world);
     for (const id of [1, 2, 3]) await world.startBroker(id, { rack: id === 3 ? 'far' : 'near' });
     await world.until(() => [1, 2, 3].every((id) => !world.broker(id).inspect().fenced));

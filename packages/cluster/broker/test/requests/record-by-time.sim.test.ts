@@ -24,6 +24,8 @@ async function worldOf(
     const topicData = [{ name: 't', topicId: ZERO_UUID, partitionData: [{ index: 0, records }] }];
     const { responses } = await client.ask(produce, 9, { acks: -1, timeoutMs: 5000, topicData });
     expect(responses[0]?.partitionResponses[0]?.errorCode).toBe(0);
+    // Each batch gets another time of append.
+    await world.run(2);
   }
   return [world, topicId];
 }

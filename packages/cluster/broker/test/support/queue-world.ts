@@ -42,6 +42,8 @@ export class QueueWorld extends ShareWorld {
     world.controller.setClusterConfig('log.cleaner.backoff.ms', '500');
     for (const id of [1, 2, 3]) await world.startBroker(id);
     await world.until(() => [1, 2, 3].every((id) => world.controller.image.brokers.get(id)?.fenced === false));
+    // The cleaners finish their default pause first.
+    await world.run(15_000);
     const declared = { 'queue.groups': 'g', 'queue.id.window.ms': '1000', ...configs };
     world.topicId = world.controller.createTopic('q', [replicas], declared);
     await world.run(500);

@@ -170,6 +170,11 @@ export class TestController {
     this.commit([{ record: { kind: 'config', value: { resourceType: 'cluster', resourceName: '', name, value } } }]);
   }
 
+  /** For tests of a stall or a cut link, in which a demotion would move the leaders. */
+  turnOffDemotions(): void {
+    this.setClusterConfig('broker.stall.time.max.ms', '0');
+  }
+
   /** Moves the leadership to a member of the ISR. */
   moveLeader(topicId: string, partition: number, leader: number): void {
     const state = partitionOf(this.#controller.projected, topicId, partition);

@@ -40,6 +40,12 @@ export function flip(world: TieredWorld, blob: Pointer | undefined): void {
   object[at.position + 30] = (object[at.position + 30] ?? 0) ^ 1;
 }
 
+/** Overwrites the blob and its second copy. */
+export function eraseBoth(world: TieredWorld, blob: Pointer | undefined): void {
+  for (const at of [present(blob, 'a blob'), present(blob?.copy, 'its copy')])
+    present(world.bucket.objects.get(objectKey(at)), 'its object').fill(0, at.position, at.position + at.bytes);
+}
+
 /** The problems of the bucket, of garbage collection and of backups. */
 export async function bucketProblems(world: TieredWorld): Promise<ClusterProblem[]> {
   const request = DescribeProblemsRequest.create({});

@@ -1,8 +1,6 @@
-import { present } from '@moldau/base';
 import { expect, test } from 'vitest';
-import { objectKey } from '../../src/formats/object-key.ts';
 import { numbered, type TieredWorld, tieredWorld } from '../support/tiered-world.ts';
-import { extentsOf, flip, manifestOf } from './bucket-damage.ts';
+import { eraseBoth, extentsOf, flip, manifestOf } from './bucket-damage.ts';
 
 const KEEPING = { 'retention.ms': '-1', 'segment.bytes': '1000' };
 const EVICT = { 'local.retention.bytes': '0' };
@@ -40,7 +38,7 @@ test.each([
   ['the disk', 2],
 ])('read-back: a lost root is made again from %s', async (_, leader) => {
   const world = await filled('root');
-  world.bucket.objects.delete(objectKey(present(manifestOf(world).root, 'a root')));
+  eraseBoth(world, manifestOf(world).root);
   if (leader !== 1) await world.moveLeader(leader);
   expect(await evictedRecords(world)).toEqual(numbered(22));
 });
@@ -71,7 +69,7 @@ test('read-back: the advice for a lost root spares the records on the disk, and 
   const world = await filled('advice', { ...KEEPING, 'local.retention.bytes': '2000' });
   const { startOffset } = world.led.log;
   expect(startOffset).toBeGreaterThan(0);
-  world.bucket.objects.delete(objectKey(present(manifestOf(world).root, 'a root')));
+  eraseBoth(world, manifestOf(world).root);
   await world.moveLeader(2);
   await world.write(numbered(8, 'm'));
   await world.run(2000);

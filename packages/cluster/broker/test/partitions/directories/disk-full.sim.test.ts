@@ -5,7 +5,13 @@ import { BrokerWorld, batchOf } from '../../support/broker-world.ts';
 
 /* The simulated disk has the size that a test sets, so no real disk is filled. */
 
-const LOG = { freeBytesMin: 20_000, checkpointBytes: 4_000, checkpointMs: 50, tailBytesMax: 1_000 };
+const LOG = {
+  sharedLogBytesMax: 0,
+  freeBytesMin: 20_000,
+  checkpointBytes: 4_000,
+  checkpointMs: 50,
+  tailBytesMax: 1_000,
+};
 const VALUE = 'x'.repeat(500);
 const STORAGE_ERROR = errorNumber('KAFKA_STORAGE_ERROR');
 

@@ -1,4 +1,4 @@
-import { errorNumber, present, type RpcHandler, streamHandler, unaryHandler } from '@moldau/base';
+import { errorNumber, present, type RpcHandler, sleep, streamHandler, unaryHandler } from '@moldau/base';
 import { BrokerChannels } from '@moldau/coordinators';
 import { ControllerService, CoordinationService, DescribeQuorumResponse, HeartbeatResponse } from '@moldau/proto';
 import { expect, test } from 'vitest';
@@ -88,6 +88,10 @@ test('outdated name: heartbeats that have reached another controller return to t
       onReady: () => undefined,
       onClose: () => undefined,
     })),
+  );
+  // The metadata stream connects first.
+  world.controller.intercept(ControllerService.registerBroker, (_, handle) =>
+    sleep(world.client.timers, 50).then(handle),
   );
   await world.startBroker(1);
   // The registration has used the right connection, and the heartbeats have none yet.

@@ -226,6 +226,7 @@ describe('values that a coordinator cannot store', () => {
 test('share groups: a stall of the leader does not count for the locks', async () => {
   const world = new ShareWorld('stall');
   await world.openWith(3, { 'share.auto.offset.reset': 'earliest', 'share.record.lock.duration.ms': '2000' });
+  world.controller.turnOffDemotions();
   await world.producer(world.leader).produce(world.topicId, ['in time', 'late']);
   const member = new ShareMember(world, 'a');
   expect(await member.fetch({ maxWaitMs: 5000 })).toHaveLength(2);

@@ -71,6 +71,7 @@ test('coordinator: a waiting join gets NOT_COORDINATOR when the leadership moves
 test('offset commit: it is answered and visible only after its replication', async () => {
   const world = new GroupWorld('unreplicated', { commitTimeoutMs: 2000 });
   await world.openWith(3);
+  world.controller.turnOffDemotions();
   const id = await world.coordinatorId('g');
   const groups = world.broker(id).groups;
   expect(await world.settle(world.commit(groups, 'g', 1))).toBeUndefined();

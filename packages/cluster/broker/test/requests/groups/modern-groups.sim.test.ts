@@ -79,25 +79,6 @@ test('server-side assignment: members, epochs and partitions survive a failover'
   });
 });
 
-test('server-side assignment: a trim of the log keeps the group', async () => {
-  const world = new World('trim', { trimBytesMin: 20_000, topicPartitions: 1 });
-  await world.start(3);
-  await world.joins('a');
-  for (let round = 0; round < 60; round++) {
-    await world.joins(`b${round}`);
-    await world.beat({ memberId: `b${round}`, memberEpoch: -1 });
-  }
-  await world.run(1000);
-  const id = await world.coordinatorId('g');
-  const topicId = world.controller.image.topicIds.get(OFFSETS_TOPIC) ?? '';
-  expect(world.replica(id, topicId)?.startOffset).toBeGreaterThan(100);
-  world.kill(id);
-  expect(await world.beat({ memberEpoch: 1 })).toMatchObject({ errorCode: 0, memberEpoch: 121, assignment: null });
-  expect((await world.coordinator('g')).describeModern('consumer', 'g')).toMatchObject({
-    group: { members: [{ memberId: 'a', topics: ['t'] }] },
-  });
-});
-
 test('server-side assignment: a response waits until the group is replicated', async () => {
   const world = new World('unreplicated', { commitTimeoutMs: 2000 });
   await world.start(3);

@@ -207,6 +207,7 @@ test.each<[request: string, response: string | undefined, ask: Ask]>([
 ])('transactions: %s gets its final response only when the followers confirm the state', async (_, response, ask) => {
   const world = new TransactionCoordinatorWorld('stale', { topicPartitions: 1 });
   await world.openAll();
+  world.controller.turnOffDemotions();
   const first = await world.initialize('x');
   await world.add('x', first, 0);
   const producer = await world.end('x', first, true);

@@ -2,7 +2,7 @@ import { present } from '@moldau/base';
 import { OFFSETS_TOPIC } from '@moldau/coordinators';
 import { topicByName } from '@moldau/metadata';
 import { expect, test } from 'vitest';
-import { objectKey } from '../../../src/formats/object-key.ts';
+import { eraseBoth } from '../../scrub/bucket-damage.ts';
 import { RestoreWorld } from '../restore/restore-world.ts';
 import { ForkWorld } from './fork-world.ts';
 
@@ -12,8 +12,7 @@ test('damaged roots: a restored topic serves after a minute, and the other group
   await old.point();
   for (const name of ['t', OFFSETS_TOPIC]) {
     const { manifests } = present(old.broker(1).storageCoordinator.shards.get(0), 'the storage coordinator').state;
-    const root = present(manifests.get(`head/${topicByName(old.image, name)?.tierId}/0`)?.manifest?.root, 'a root');
-    old.bucket.objects.get(objectKey(root))?.fill(0, root.position, root.position + root.bytes);
+    eraseBoth(old, manifests.get(`head/${topicByName(old.image, name)?.tierId}/0`)?.manifest?.root);
   }
   old.destroy();
   const fresh = await RestoreWorld.empty('fresh', { beside: old });
@@ -50,8 +49,7 @@ test('damaged roots: the stopped garbage collection names a deleted topic, and g
   await world.delete('t');
   const { storageCoordinator: coordinator } = world.broker(world.coordinatorId);
   const [kept] = present(coordinator.shards.get(0), 'the storage coordinator').state.manifests.values();
-  const key = objectKey(present(kept?.manifest?.root, 'a root'));
-  world.bucket.objects.get(key)?.fill(0);
+  eraseBoth(world, kept?.manifest?.root);
   const [{ expiresMs = 0 } = {}] = await world.settle(world.admin.listDeletedTopics());
   await world.until(() => coordinator.problems().length > 1);
   expect(coordinator.problems()).toMatchObject([
