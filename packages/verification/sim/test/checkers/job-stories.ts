@@ -11,6 +11,7 @@ import type {
   Send,
   Takeover,
 } from '../../src/ghost/job-history.ts';
+import { DELIVERIES_MAX } from '../../src/job-plan.ts';
 import { observation, type Story } from './states.ts';
 
 type Step = (jobs: JobHistory) => void;
@@ -173,6 +174,24 @@ export const JOB_STORIES: Readonly<Record<string, readonly Story[]>> = {
       altered('cancel', 1, 'running'),
       stored(2, { id: 'a' }),
     ),
+    // Only a failure without a retry left frees the id.
+    story(
+      /repeats q @0:1/,
+      FIRST,
+      ran(0, 'failed', 2),
+      stored(1, { id: 'a' }),
+      ran(1, 'failed'),
+      stored(2, { id: 'a' }),
+    ),
+    story(
+      /repeats q @0:1/,
+      FIRST,
+      delivered(0, { count: DELIVERIES_MAX }),
+      stored(1, { id: 'a' }),
+      delivered(1, { count: DELIVERIES_MAX - 1 }),
+      stored(2, { id: 'a' }),
+    ),
+    story(/repeats q @0:0/, FIRST, ran(0, 'done', 2), stored(1, { id: 'a' })),
     story(
       /a duplicate of/,
       FIRST,
