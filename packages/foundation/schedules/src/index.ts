@@ -1,7 +1,6 @@
 export { cronWarnings } from './cron-warnings.ts';
 export { ROUND_TIMEOUT_MS, ROUND_WRITE_TIMEOUT_MS, type RoundPart, RoundPlanner } from './round-planner.ts';
 export {
-  CLOCK_RECORD,
   type Definition,
   definitionRecord,
   isScheduleTopic,

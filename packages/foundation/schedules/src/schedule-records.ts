@@ -56,7 +56,6 @@ const VERSION = 1;
 const VALUE_BYTES_MAX = 65_536;
 const TOPIC_SUFFIX = '.schedules';
 
-export const CLOCK_RECORD: ScheduleRecord = record('clock', {});
 export const ROUND_RECORD: ScheduleRecord = record('round', {});
 
 /** Returns the name of the topic with the schedules of a queue. The scheduler's group and transactional id have it too. */

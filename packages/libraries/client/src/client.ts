@@ -74,7 +74,6 @@ import { QUEUE_WORKER_OPTIONS, type QueueJob, type QueueWorkerOptions } from './
 import { ensureQueue, type QueueParts, queuesUnsupported, workerSetup } from './jobs/queue/queue-setup.ts';
 import { Schedules, type SchedulesContext } from './jobs/queue/schedules.ts';
 import { ScheduleStore } from './jobs/schedules/schedule-store.ts';
-import { SchedulerElection } from './jobs/schedules/scheduler-election.ts';
 import { Worker } from './jobs/worker/worker.ts';
 import type { Job, RunningJob, TypedWorkerOptions, WorkerOptions, WorkerPeers } from './jobs/worker/worker-options.ts';
 import { Shutdown } from './shutdown.ts';
@@ -340,7 +339,7 @@ export class Client {
       peers: this.#heldRecords,
       onClosed,
       setup: impliedSetup(this.#queueParts, name, options),
-      needsValue: false,
+      isDefinedQueue: false,
     });
     this.#shutdown.workers.add(worker);
     return worker;
@@ -359,9 +358,8 @@ export class Client {
       handler,
       peers: this.#heldRecords,
       onClosed: () => this.#shutdown.workers.delete(worker),
-      election: new SchedulerElection(this, { queue: queue.name, topic: queue.topic.name }),
       setup: workerSetup(parts, queue),
-      needsValue: true,
+      isDefinedQueue: true,
     });
     this.#shutdown.workers.add(worker);
     return worker;

@@ -1,31 +1,24 @@
 import { present, randomInteger, utf8Decode } from '@moldau/base';
-import { type Client, defineQueue, string, type Worker } from '@moldau/client';
+import { type Client, defineQueue, string } from '@moldau/client';
 import { JOB_TICK } from '@moldau/records';
 import { BROKER_IDS, brokerHost, clientMachine, GroupWorld, sleep } from '@moldau/sim';
 import { sampled } from '@moldau/sim-host/test-tier';
 import { expect, test, vi } from 'vitest';
 import { RoundProducer } from '../../src/schedules/round-producer.ts';
-import { letTick } from '../support/tick-makers.ts';
 
 const beats = defineQueue('beats', { value: string(), partitions: 2, replicationFactor: 3 });
 const BEAT = { every: '1s', value: 'v', missed: 'all' } as const;
-const MAKERS = ['brokers', 'workers', 'both'] as const;
-const CASES = sampled(
-  [1, 2, 3, 4].flatMap((seed) => MAKERS.map((makers) => ({ seed, makers }))),
-  MAKERS.length,
-);
-/** Longer than the session of a scheduler. */
+/** Longer than the session of a broker. */
 const FAULT_MS = 13_000;
 
 /** Starts a worker whose clock is wrong. */
 function instance({ world }: GroupWorld, wrongDays: number) {
-  let worker: Worker<string, string> | undefined;
   const machine = clientMachine(world, `worker${wrongDays}`, (client) => {
-    worker = client.worker(beats, {}, () => undefined);
+    client.worker(beats, {}, () => undefined);
   });
   machine.process.wallOffsetMs = wrongDays * 86_400_000;
   machine.start();
-  return { machine, isActive: () => worker?.health().schedules?.state === 'active' };
+  return machine;
 }
 
 /** Returns the ticks of the committed jobs. */
@@ -38,15 +31,14 @@ async function ticksOf(client: Client): Promise<number[]> {
   return ticksMs.sort((left, right) => left - right);
 }
 
-test.each(CASES)(
-  'schedules: $makers make one job for each tick through faults in rounds, seed $seed',
-  async ({ seed, makers }) => {
-    letTick(makers);
+test.each(sampled([1, 2, 3, 4], 1))(
+  'schedules: the brokers make one job for each tick through faults in rounds, seed %i',
+  async (seed) => {
     const group = new GroupWorld(seed);
     const { world } = group;
     const random = world.random.fork('schedules');
     await group.open(1);
-    const instances = [-3, 3].map((wrongDays) => instance(group, wrongDays));
+    for (const wrongDays of [-3, 3]) instance(group, wrongDays);
     await group.run(2_000);
     const firstMs = await group.asAdmin(async (client) => {
       await client.queue(beats).schedules.set('beat', BEAT);
@@ -54,19 +46,12 @@ test.each(CASES)(
     });
 
     const scheduler = async () => {
-      if (makers !== 'workers') {
-        const [topic] = await group.asAdmin((client) => client.admin().describeTopics(['beats.schedules']));
-        return present(world.brokers.get(Number(topic?.partitions[0]?.leaderId)), 'the leader of the schedules');
-      }
-      await group.until(() => instances.filter(({ isActive }) => isActive()).length === 1, 'one scheduler');
-      return present(
-        instances.find(({ isActive }) => isActive()),
-        'the scheduler',
-      ).machine;
+      const [topic] = await group.asAdmin((client) => client.admin().describeTopics(['beats.schedules']));
+      return present(world.brokers.get(Number(topic?.partitions[0]?.leaderId)), 'the leader of the schedules');
     };
     for (const fault of sampled(['pause', 'kill', 'lose responses', 'kill a broker'], 2)) {
       const machine = await scheduler();
-      await group.run(1_000 - (world.nowMs % 1_000) + randomInteger(random, 0, makers === 'workers' ? 40 : 140));
+      await group.run(1_000 - (world.nowMs % 1_000) + randomInteger(random, 0, 140));
       const killed = fault === 'kill' ? machine : present(world.brokers.get(1 + (seed % 3)), 'a broker');
       if (fault === 'pause') machine.process.stall(FAULT_MS);
       else if (fault === 'lose responses')
@@ -120,7 +105,7 @@ test('schedules: a tick gets its job although its broker is killed while it send
 test('schedules: each tick has its job at once while the event loop of the only worker is busy', async () => {
   const group = new GroupWorld(1);
   await group.open(1);
-  const { machine } = instance(group, 0);
+  const machine = instance(group, 0);
   await group.asAdmin((client) => client.queue(beats).schedules.set('beat', BEAT));
   await group.run(3_000);
   for (let turn = 0; turn < 3; turn++) {

@@ -1,7 +1,6 @@
 import { type AclOperation, type AclResourceType, defineQueue, type QueueJob, string } from '@moldau/client';
 import { startCluster } from '@moldau/testing';
 import { describe, expect, onTestFinished, test } from 'vitest';
-import { letTick } from '../support/tick-makers.ts';
 
 const SOON = { timeout: 20_000, interval: 10 };
 const rights = defineQueue('rights', { value: string() });
@@ -60,22 +59,6 @@ describe('rights of schedules', { timeout: 60_000 }, () => {
     await expect(client.admin().forkTopic({ source: 'unchecked', name: 'new.schedules' })).rejects.toMatchObject({
       code: 'CLUSTER_AUTHORIZATION_FAILED',
     });
-  });
-
-  test('a worker that must make the ticks says which it lacks, handles other jobs, and loses no tick', async () => {
-    letTick('workers');
-    const { cluster, client, tickMs, acl, workWithoutRights } = await scheduled();
-    const { jobs, health } = await workWithoutRights();
-    await client.queue(rights).send('sent');
-    await expect.poll(() => [jobs.length, health()?.state], SOON).toEqual([1, 'denied']);
-    await acl('User:*', 'topic', 'read');
-    await acl('User:*', 'topic', 'write');
-    await cluster.clock.advance(600_000);
-    await expect.poll(() => health()?.reason, SOON).toMatch(/group rights.schedules/);
-    await acl('User:*', 'group', 'read');
-    await expect.poll(() => health()?.reason, SOON).toMatch(/transactional-id rights.schedules/);
-    await acl('User:*', 'transactional-id', 'write');
-    await expect.poll(() => jobs[1]?.schedule, SOON).toEqual({ name: 'a', tickMs });
   });
 });
 

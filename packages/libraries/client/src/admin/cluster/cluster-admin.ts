@@ -16,7 +16,6 @@ import type {
   StopAnswer,
   VoterIdentity,
 } from '../calls/admin-types.ts';
-import { askUpgradedBroker } from '../calls/upgraded-broker.ts';
 import { askMayStop, waitUntilMayStop } from './may-stop.ts';
 
 export async function describeCluster(source: ClientParts, options: AdminOptions): Promise<ClusterDescription> {
@@ -100,8 +99,7 @@ export async function removeVoter(
 }
 
 export async function describeFeatures(source: ClientParts, options: AdminOptions): Promise<FeaturesDescription> {
-  const question = { method: ApiService.describeFeatures, request: {}, what: 'which levels the nodes support' };
-  return await askUpgradedBroker(source, question, callOptions(options));
+  return await askAnyBroker(source, ApiService.describeFeatures, {}, options);
 }
 
 export async function updateFeatures(

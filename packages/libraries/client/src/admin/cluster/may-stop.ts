@@ -4,7 +4,7 @@ import { delay } from '../../core/base/waiting.ts';
 import type { CallOptions } from '../../core/cluster/broker-calls.ts';
 import type { ClientParts } from '../../core/cluster/client-parts.ts';
 import type { StopAnswer } from '../calls/admin-types.ts';
-import { askUpgradedBroker } from '../calls/upgraded-broker.ts';
+import { askAnyBroker } from '../calls/admin-calls.ts';
 
 /** Pause between two questions. Each costs the active controller a visit of all partitions. */
 const RECHECK_MS = 500;
@@ -33,5 +33,5 @@ export async function waitUntilMayStop(
 
 /** Asks once. */
 export function askMayStop(source: ClientParts, request: MayStopRequest, options: CallOptions): Promise<StopAnswer> {
-  return askUpgradedBroker(source, { method: ApiService.mayStop, request, what: 'whether a node may stop' }, options);
+  return askAnyBroker(source, ApiService.mayStop, request, options);
 }

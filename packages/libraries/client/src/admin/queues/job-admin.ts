@@ -3,9 +3,7 @@
 import {
   type KnownOptions,
   present,
-  RpcError,
   randomUuid,
-  requiredLevel,
   stringifiable,
   type UnaryMethod,
 } from '@moldau/base';
@@ -85,7 +83,7 @@ export async function alterJob(
     !id.startsWith('@') &&
     responses.some((each) => each.outcome === 'changed' && !each.freesIds)
   ) {
-    const reason = `a new job with a cancelled id may be dropped within idWindow, so check duplicate in the result of send: the partition has too many scattered cancellations, or the cluster lacks ${requiredLevel(18)}`;
+    const reason = 'a new job with a cancelled id may be dropped within idWindow, so check duplicate in the result of send: the partition has too many scattered cancellations';
     source.ports.logger.warn('queue.id_not_freed', { group, id, reason });
   }
   return { outcome, mayHaveStarted: responses.some((each) => each.outcome === outcome && each.mayHaveStarted) };
@@ -125,20 +123,8 @@ export async function findJob(
   options: CallOptions,
 ): Promise<Pick<ListedJob, 'partition' | 'offset'>[]> {
   const form = formOfJobId(job.id);
-  const remaining = countDown(source, options);
-  try {
-    const found = form.kind === 'position' ? [form] : await searchJobs(source, { ...job, withFates: false }, options);
-    return found.map(({ partition, offset }) => ({ partition, offset: BigInt(offset) }));
-  } catch (error) {
-    if (!(form.kind === 'default' && error instanceof MoldauError && error.code === 'UNSUPPORTED_VERSION')) throw error;
-    // A broker of 0.2 knows no default ids, but its list has all that they are made of.
-    const { jobs } = await listJobs(
-      source,
-      { ...job, after: `${form.partition}:${form.offset}`, limit: 1 },
-      remaining(),
-    );
-    return jobs.filter(({ id }) => id === job.id);
-  }
+  const found = form.kind === 'position' ? [form] : await searchJobs(source, { ...job, withFates: false }, options);
+  return found.map(({ partition, offset }) => ({ partition, offset: BigInt(offset) }));
 }
 
 function knownState<State extends string>(state: State | 'unspecified'): State {
@@ -187,15 +173,9 @@ async function askLeader<
   const responses = await askLeaders<typeof query, Response>(source, [query], {
     ...options,
     what: 'answers about jobs',
-    call: async (channel, _, timeoutMs) => [await channel.call(method, request, { timeoutMs }).catch(explainOldBroker)],
+    call: async (channel, _, timeoutMs) => [await channel.call(method, request, { timeoutMs })],
   });
   return present(responses.get(query), 'a response to each query');
-}
-
-function explainOldBroker(cause: unknown): never {
-  if (!(cause instanceof RpcError && cause.code === 'unimplemented')) throw cause;
-  const message = `the broker runs an older version; listing and changing jobs needs ${requiredLevel(17)}`;
-  throw new MoldauError('UNSUPPORTED_VERSION', message, { cause });
 }
 
 function jobOf(queue: JobQueue, job: WireJob, partition: number): ListedJob {

@@ -1,6 +1,6 @@
 /** The admin's calls for the stored declarations of queues. */
 
-import { type KnownOptions, QUEUE_RULE_RANGES, requiredLevel } from '@moldau/base';
+import { type KnownOptions, QUEUE_RULE_RANGES } from '@moldau/base';
 import { type DeclareQueueResponse, QueueApiService, type QueueRecord, QueueRules } from '@moldau/proto';
 import { checkText } from '../../core/base/checks.ts';
 import { MoldauError } from '../../core/base/errors.ts';
@@ -44,7 +44,7 @@ export async function declareQueue(
   checkChoice('mode', mode, ['create', 'advance', 'update', 'replace']);
   const rules = rulesOf(declaration);
   const request = { name, topic, rules, mode, startsAtEnd: from === 'latest', isTopicNew, validateOnly };
-  return await changeCluster(source, QueueApiService.declareQueue, request, options).catch(explainOldCluster);
+  return await changeCluster(source, QueueApiService.declareQueue, request, options);
 }
 
 /** Returns the stored declarations of the topics, without those of deleted queues. @throws MoldauError */
@@ -63,7 +63,7 @@ export async function queueRecords(
   options: AdminOptions,
 ): Promise<StoredQueue[]> {
   const asked = askAnyBroker(source, QueueApiService.describeDeclarations, { topics }, options, QUICK_ATTEMPT_MS);
-  const { declarations } = await asked.catch(explainOldCluster);
+  const { declarations } = await asked;
   return declarations.flatMap(({ topic, record }) => (record === undefined ? [] : { topic, record }));
 }
 
@@ -106,10 +106,4 @@ function checkRange(option: string, given: unknown, { min, max }: Record<'min' |
 function checkChoice(option: string, given: string | undefined, choices: readonly string[]): void {
   if (given === undefined || choices.includes(given)) return;
   throw new MoldauError('INVALID_ARGUMENT', `${option} must be ${choices.join(' or ')}, not ${String(given)}`);
-}
-
-function explainOldCluster(cause: unknown): never {
-  if (!(cause instanceof MoldauError && cause.code === 'UNSUPPORTED_VERSION')) throw cause;
-  const message = `the stored declarations of queues need the gRPC addresses of Moldau, and ${requiredLevel(18)}`;
-  throw new MoldauError(cause.code, message, { cause });
 }

@@ -1,12 +1,10 @@
 import { ApiService, type DescribeProxyTrustResponse } from '@moldau/proto';
-import { unlessError } from '../../core/base/errors.ts';
 import type { ClientParts } from '../../core/cluster/client-parts.ts';
-import { type AdminOptions, callOptions } from '../calls/admin-options.ts';
-import { askUpgradedBroker } from '../calls/upgraded-broker.ts';
+import type { AdminOptions } from '../calls/admin-options.ts';
+import { askAnyBroker } from '../calls/admin-calls.ts';
 
 /**
- * Asks a broker whether it takes `forwardedFor` from this machine. Returns undefined over the Kafka protocol, and for
- * brokers of an older version.
+ * Asks a broker whether it takes `forwardedFor` from this machine. Returns undefined over the Kafka protocol.
  *
  * @throws MoldauError
  */
@@ -15,6 +13,5 @@ export async function describeProxyTrust(
   options: AdminOptions,
 ): Promise<DescribeProxyTrustResponse | undefined> {
   if (source.calls.protocol === 'kafka') return undefined;
-  const question = { method: ApiService.describeProxyTrust, request: {}, what: 'their trusted proxies' };
-  return await unlessError('UNSUPPORTED_VERSION', askUpgradedBroker(source, question, callOptions(options)));
+  return await askAnyBroker(source, ApiService.describeProxyTrust, {}, options);
 }

@@ -1,4 +1,4 @@
-import { type AbortSignalLike, requiredLevel, utf8Encode } from '@moldau/base';
+import { type AbortSignalLike, utf8Encode } from '@moldau/base';
 import { type FoundJob, ShareApiService } from '@moldau/proto';
 import { type JobIdForm, jobIdProblem, parseJobId } from '@moldau/records';
 import { checkText } from '../base/checks.ts';
@@ -34,10 +34,6 @@ export async function searchJobs(
   { timeoutMs, signal }: { readonly timeoutMs: number; readonly signal?: AbortSignalLike | undefined },
 ): Promise<(FoundJob & { readonly partition: number })[]> {
   const form = formOfJobId(id);
-  const tooOld = (): MoldauError => {
-    const advice = withFates ? `the fate of a job needs ${requiredLevel(18)}` : 'name the job as @PARTITION:OFFSET';
-    return new MoldauError('UNSUPPORTED_VERSION', `the broker runs an older version: ${advice}`, { topic });
-  };
   const { metadata, ports } = source;
   const deadlineMs = ports.clock.nowMs() + timeoutMs;
   const limits = () => ({ timeoutMs: Math.ceil(deadlineMs - ports.clock.nowMs()), signal });
@@ -59,10 +55,7 @@ export async function searchJobs(
       const request = { groupId: group, topicId, id, withFates, partitions: asked.map(({ partition }) => partition) };
       return (await channel.call(ShareApiService.findJob, request, { timeoutMs: callMs })).results;
     },
-  }).catch((error: unknown) => {
-    throw form.kind !== 'given' && error instanceof MoldauError && error.code === 'INVALID_REQUEST' ? tooOld() : error;
   });
-  if (withFates && [...found.values()].some(({ hasFates }) => !hasFates)) throw tooOld();
   return [...found]
     .flatMap(([{ partition }, { jobs }]) => {
       // Within a partition the offsets decide, also after a clock was set back.

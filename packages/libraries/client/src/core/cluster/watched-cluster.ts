@@ -1,5 +1,5 @@
-import { type Logger, present, RpcError, requiredLevel } from '@moldau/base';
-import { ApiService, DescribeTakeoversResponse, MirrorApiService } from '@moldau/proto';
+import { type Logger, present } from '@moldau/base';
+import { type DescribeTakeoversResponse, MirrorApiService } from '@moldau/proto';
 import { errorFromCall, MoldauError } from '../base/errors.ts';
 import type { Connections } from './connections.ts';
 
@@ -47,7 +47,7 @@ export class WatchedCluster {
 
   /** Warns if the client could not follow a failover to this cluster, once until that has changed. */
   warnIfUnusable(logger: Logger): void {
-    const reason = this.failure?.message ?? (this.answer?.isSupported ? undefined : `it needs ${requiredLevel(17)}`);
+    const reason = this.failure?.message;
     if (reason !== undefined && !this.#isWarned)
       logger.warn('client.standby_unusable', { addresses: this.addresses, reason });
     this.#isWarned = reason !== undefined;
@@ -56,14 +56,6 @@ export class WatchedCluster {
   async #askBroker(address: string, pointsFromClusterId: string): Promise<DescribeTakeoversResponse> {
     const channel = this.#connections.channel(address);
     const limits = { timeoutMs: ANSWER_MS_MAX };
-    try {
-      return await channel.call(MirrorApiService.describeTakeovers, { pointsFromClusterId }, limits);
-    } catch (error) {
-      if (!(error instanceof RpcError && error.code === 'unimplemented')) throw error;
-      // A cluster of an older version announces no takeover, but another one can take over from it.
-      const request = { topics: [], brokersOnly: true, minMetadataOffset: 0 };
-      const { clusterId } = await channel.call(ApiService.metadata, request, limits);
-      return DescribeTakeoversResponse.create({ clusterId });
-    }
+    return await channel.call(MirrorApiService.describeTakeovers, { pointsFromClusterId }, limits);
   }
 }

@@ -52,8 +52,6 @@ export interface DeclaredQueue<KeyInput = unknown, Key = KeyInput, ValueInput = 
   };
   /** What the cluster stores of it. */
   readonly declaration: QueueDeclaration;
-  /** `rateLimit`, `idWindow` and `maxBytes` as configs; undefined for those that the declaration leaves out. */
-  readonly limits: Readonly<Record<'group' | 'topic', Readonly<Record<string, number | undefined>>>>;
 }
 
 type AnyDefinition = Partial<QueueDefinition<Form, Form>> & { readonly topic?: DeclaredTopic };
@@ -141,11 +139,7 @@ export function defineQueue(name: string, definition: AnyDefinition): DeclaredQu
     deadLetterTopic,
   };
   checkDeclaration(declaration);
-  const limits = {
-    group: { 'share.rate.limit': rateLimit?.jobs, 'share.rate.window.ms': declaration.rateLimit?.perMs },
-    topic: { 'queue.id.window.ms': declaration.idWindowMs, 'queue.max.bytes': maxBytes },
-  };
-  return { name, topic, rules, declaration, limits };
+  return { name, topic, rules, declaration };
 }
 
 /** Whether the argument is the result of {@link defineQueue}. */

@@ -14,8 +14,8 @@ const TRUSTED_MS = 5_000;
 const CHECK_TIMEOUT_MS = 2_000;
 
 /**
- * Sets a sender's queue up, and tells whether it still exists. Brokers refuse the jobs of a deleted queue only from level 18
- * of `metadata.version` on. A running sender does not undo the deletion.
+ * Sets a sender's queue up, and tells whether it still exists. A
+ * running sender does not undo the deletion.
  *
  *     not set up -> present <-> deleted        a failover to the standby: not set up
  */

@@ -1,8 +1,7 @@
-import { type AbortSignalLike, type RecentlyUsed, requiredLevel } from '@moldau/base';
+import type { AbortSignalLike, RecentlyUsed } from '@moldau/base';
 import type { Admin } from '../../admin/admin.ts';
 import type { AdminOptions } from '../../admin/calls/admin-options.ts';
 import type { ConfigTarget, TopicDescription } from '../../admin/calls/admin-types.ts';
-import { alterConfigs } from '../../admin/cluster/config-admin.ts';
 import { declarationOf, declareQueue, storedQueues } from '../../admin/queues/queue-declarations.ts';
 import type { DeclareMode, QueueDeclaration } from '../../admin/queues/queue-types.ts';
 import { ensureTopic } from '../../admin/setup/ensure-topic.ts';
@@ -25,9 +24,8 @@ import {
   settingsInForce,
 } from './queue-settings.ts';
 
-// A setup creates the topics of a queue and stores its declaration. Below level 18 of `metadata.version` it writes the
-// configs instead, and `queue.groups` last. Either way the next setup finishes an interrupted one, and a setup that finds
-// no difference needs neither a controller nor a right to change anything.
+// A setup creates the topics of a queue and stores its declaration. The next setup finishes an interrupted one, and a
+// setup that finds no difference needs neither a controller nor a right to change anything.
 
 /** What queues use of their client. */
 export interface QueueParts {
@@ -55,8 +53,6 @@ interface FoundQueue {
   readonly topic: TopicDescription | undefined;
   readonly ofTopic: Configs;
   readonly ofGroup: Configs;
-  /** Whether the cluster stores declarations. */
-  readonly isStorable: boolean;
   readonly stored: QueueDeclaration | undefined;
   /** The declarations that the stored one has replaced. */
   readonly former: readonly QueueDeclaration[];
@@ -106,16 +102,16 @@ export class QueueSetup {
       throw new MoldauError('UNKNOWN_TOPIC_OR_PARTITION', `topic ${topic.name} does not exist`, { retriable: true });
     const isSender = this.#mode === 'create';
     const isRight = isSender || before.stored?.isFixed || includes(settingsInForce(before), queueSettings(declaration));
-    const losesFailed = !isSender && before.isStorable && !before.keepsFailed;
+    const losesFailed = !isSender && !before.keepsFailed;
     const isKept = before.exists && isRight && !losesFailed && this.#mode !== 'replace';
-    if (!isKept) await (before.isStorable ? this.#declare(before) : this.#configure(before));
+    if (!isKept) await this.#declare(before);
     else if (!isSender) await this.#ensureLetters(before.stored?.deadLetterTopic ?? rules.deadLetterTopic);
     // An old version of the program may need more attempts than the declaration in force.
-    if (!isSender && before.isStorable) await this.#allowAttempts();
+    if (!isSender) await this.#allowAttempts();
     const after = isKept ? before : await this.#find();
     const orderBy = this.#isOrdered || after.ofGroup[ORDER] === 'key' ? 'key' : undefined;
     // Jobs are safe with other limits, but not without their order.
-    if (!isSender && after.isStorable && rules.orderBy !== undefined && orderBy === undefined)
+    if (!isSender && rules.orderBy !== undefined && orderBy === undefined)
       throw this.#denial ?? new MoldauError('POLICY_VIOLATION', `it has no order, and ${keptReason(after.stored)}`);
     await this.#configs.awaitLeaders(
       topic.name,
@@ -138,14 +134,12 @@ export class QueueSetup {
     const [topic] = (await unlessError('UNKNOWN_TOPIC_OR_PARTITION', admin.describeTopics(topics, call))) ?? [];
     const ofTopic = topic === undefined ? {} : await this.#configs.describe(this.#topic);
     const ofGroup = await this.#configs.describe(this.#group);
-    const all = await unlessError('UNSUPPORTED_VERSION', storedQueues(source, topics, call));
-    const own = all?.find(({ record }) => record.name === name);
+    const own = (await storedQueues(source, topics, call)).find(({ record }) => record.name === name);
     const isDeclared = own !== undefined || Boolean(ofGroup[DEAD_LETTER_TOPIC]);
     return {
       topic,
       ofTopic,
       ofGroup,
-      isStorable: all !== undefined,
       stored: own && declarationOf(own),
       former: own?.record.formerRules.map((rules) => declarationOf({ ...own, record: { ...own.record, rules } })) ?? [],
       keepsFailed: own?.record.keepsFailed ?? false,
@@ -157,7 +151,7 @@ export class QueueSetup {
     const { rules, declaration } = this.#queue;
     const store = async (): Promise<void> => {
       await this.#configs.checkDeadLetterName(rules.deadLetterTopic);
-      if (before.topic === undefined) await this.#createTopic(before);
+      if (before.topic === undefined) await this.#createTopic();
       const options = { mode: this.#mode, isTopicNew: this.#isTopicNew, signal: this.#signal };
       // A topic that cannot have the queue must not leave a dead-letter topic behind.
       if (!before.exists && !this.#isTopicNew)
@@ -182,38 +176,12 @@ export class QueueSetup {
       await this.#configs.allowAttempts(jobRules(topic.name, rules).attemptsMax);
   }
 
-  /** Sets the queue up in a cluster that stores no declarations. */
-  async #configure(before: FoundQueue): Promise<void> {
-    const { name, topic, rules, limits, declaration } = this.#queue;
-    const configs = this.#configs;
-    const isListed = listsQueue(before.ofTopic, name);
-    if (before.topic !== undefined && !isListed && declaration.from === 'latest')
-      throw new MoldauError('UNSUPPORTED_VERSION', `from: 'latest' needs ${requiredLevel(18)}`);
-    // For a new queue this is the first change, so a cluster that is too old refuses before anything is created.
-    if (!isListed || rules.orderBy !== undefined)
-      await configs.setOrder(rules.orderBy ?? before.ofGroup[ORDER] ?? 'none');
-    await configs.set(this.#group, GETS_ALL_JOBS);
-    await configs.setDeadLetterTopic(rules.deadLetterTopic, {});
-    await this.#allowAttempts();
-    await this.#unlessDenied(configs.set(this.#group, configsOf(limits.group)));
-    if (before.topic === undefined) await this.#createTopic(before);
-    await this.#unlessDenied(configs.set(this.#topic, configsOf(limits.topic)));
-    if (listsQueue(await configs.describe(this.#topic), name)) return;
-    // The controller appends, so queues that start at the same time do not replace each other.
-    const change = { ...this.#topic, setting: QUEUE_GROUPS, value: name };
-    await alterConfigs(this.#parts.source, [change], { signal: this.#signal }, 'append');
-    this.#created = true;
-    if (before.topic === undefined) return;
-    const reason = `the records that the topic already has count towards maxBytes, and can stop its producers. To leave them out needs ${requiredLevel(18)}`;
-    this.#warn('queue.history_counts', { topic: topic.name, reason });
-  }
-
   /** Creates the topic, unless another client is faster. It lists the queue at once, so that nobody must alter it. */
-  async #createTopic(before: FoundQueue): Promise<void> {
-    const { name, topic, limits } = this.#queue;
-    // With a stored declaration, each queue of a shared topic has its own limit of bytes.
-    const own =
-      before.isStorable && topic.name !== name ? { ...limits.topic, 'queue.max.bytes': undefined } : limits.topic;
+  async #createTopic(): Promise<void> {
+    const { name, topic, declaration } = this.#queue;
+    // Each queue of a shared topic has its own limit of bytes, in its stored declaration.
+    const maxBytes = topic.name === name ? declaration.maxBytes : undefined;
+    const own = { 'queue.id.window.ms': declaration.idWindowMs, 'queue.max.bytes': maxBytes };
     const configs = { ...topic.configs, ...configsOf(own), [QUEUE_GROUPS]: name };
     const parts = { ...this.#parts, logger: this.#parts.source.ports.logger };
     const { created } = await ensureTopic(parts, { ...topic, configs }, { signal: this.#signal });
@@ -252,7 +220,7 @@ export class QueueSetup {
   #reasonOf(
     setting: string,
     declared: string | undefined,
-    { stored, former, isStorable }: FoundQueue,
+    { stored, former }: FoundQueue,
   ): string | undefined {
     const { name, topic, rules, declaration, isImplied } = this.#queue;
     if (isImplied && declared === undefined) return undefined;
@@ -271,9 +239,8 @@ export class QueueSetup {
         return undefined;
       return 'the declaration leaves this config out, so it keeps its value: declare it, or remove the config';
     }
-    if (this.#denial !== undefined && isStorable && stored === undefined) return this.#denial.message;
+    if (this.#denial !== undefined && stored === undefined) return this.#denial.message;
     if (isOfWorkers && stored?.deliveries === undefined) return undefined;
-    if (!isStorable && ['maxFailed', 'fateWindow'].includes(setting)) return `the rule needs ${requiredLevel(18)}`;
     const isReplaced = former.some((each) => includes(queueSettings(each), queueSettings(declaration)));
     if (this.#mode === 'create' && !isReplaced)
       return 'a sender changes no queue: the rule applies once a worker of this version starts, or with client.ensureQueue';

@@ -7,7 +7,7 @@ import { MoldauError, unlessError } from '../../core/base/errors.ts';
 import { partsOf } from '../../core/cluster/parts-of.ts';
 
 /** A declared queue. Its name is that of its share group. */
-export interface QueueName {
+interface QueueName {
   readonly queue: string;
   readonly topic: string;
 }

@@ -29,18 +29,8 @@ export type ScheduleOptions<K, V> = (CronOptions | IntervalOptions) & {
   readonly missed?: MissedTicks | undefined;
 };
 
-/** What a worker does for the schedules of its queue. */
+/** Who makes the jobs of a queue's schedules. That is always the brokers, and `moldau why` reports their problems. */
 export interface SchedulerHealth {
-  /**
-   * - `brokers`: nothing, because the brokers make the jobs. The other states are those below level 18 of
-   *   `metadata.version`.
-   * - `none`: it knows of no schedules.
-   * - `denied`: its login may not see whether the queue has schedules.
-   * - `standby`: it waits to be elected.
-   * - `active`: it makes the jobs of all schedules.
-   * - `failing`: it cannot make the jobs of some or all schedules. It keeps trying.
-   */
-  readonly state: 'brokers' | 'none' | 'denied' | 'standby' | 'active' | 'failing';
-  /** Why it is `denied` or `failing`; otherwise empty. */
-  readonly reason: string;
+  readonly state: 'brokers';
+  readonly reason: '';
 }

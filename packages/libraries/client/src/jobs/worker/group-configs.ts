@@ -1,4 +1,4 @@
-import { type AbortSignalLike, requiredLevel } from '@moldau/base';
+import type { AbortSignalLike } from '@moldau/base';
 import { Admin } from '../../admin/admin.ts';
 import type { ConfigTarget } from '../../admin/calls/admin-types.ts';
 import { storedQueues } from '../../admin/queues/queue-declarations.ts';
@@ -39,17 +39,6 @@ export class GroupConfigs {
     this.#admin = new Admin(source);
     this.#group = { type: 'group', name: group };
     this.#signal = signal;
-  }
-
-  /** @throws MoldauError UNSUPPORTED_VERSION if the cluster does not have the config */
-  async setOrder(order: string): Promise<void> {
-    try {
-      await this.set(this.#group, { [ORDER]: order });
-    } catch (cause) {
-      if (!(cause instanceof MoldauError && cause.code === 'INVALID_CONFIG')) throw cause;
-      const message = `queues and their workers need Moldau with ${requiredLevel(17)}`;
-      throw new MoldauError('UNSUPPORTED_VERSION', message, { cause });
-    }
   }
 
   /**

@@ -23,7 +23,7 @@ import type { WorkerPeers, WorkerSettings } from './worker-options.ts';
 //   held ──the stream or the leader ends──> unclaimed ──sent to the leader──> claimed ──granted──> held
 //                                               ^──────────try again───────────┘ └──refused──> gone
 //
-// A claim carries the outcome if there is one. Kafka's protocol and older brokers have no claims: there the lock is gone at
+// A claim carries the outcome if there is one. Kafka's protocol has no claims: there the lock is gone at
 // once. In every state, a second delivery of a job that still runs becomes the lock of that run.
 
 /** How often the locks are checked within their duration, and the longest time between checks. */

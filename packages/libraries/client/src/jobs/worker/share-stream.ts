@@ -7,7 +7,6 @@ import {
   type RpcChannel,
   type RpcCloseReason,
   type RpcStream,
-  requiredLevel,
   type Timers,
   WrappingNumbers,
 } from '@moldau/base';
@@ -271,7 +270,7 @@ export class ShareStream {
 
 /** Returns the error for a cluster that is too old for workers. */
 export function shareGroupsUnsupported(reason: string): MoldauError {
-  const needed = `they need Kafka 4.2, or Moldau with ${requiredLevel(6)}`;
+  const needed = 'they need Moldau, or Apache Kafka 4.4';
   return new MoldauError('UNSUPPORTED_VERSION', `the cluster cannot serve workers (${reason}): ${needed}`);
 }
 

@@ -24,7 +24,6 @@ import { codecOrBytes } from '../../core/records/codec.ts';
 import { frameWarning } from '../../core/records/frames.ts';
 import type { Message } from '../../core/records/record.ts';
 import type { SchedulerHealth } from '../schedules/schedule-types.ts';
-import type { SchedulerElection } from '../schedules/scheduler-election.ts';
 import { AttemptedJob } from './attempt.ts';
 import { DeliveryLimit } from './delivery-limit.ts';
 import { GroupStart, type WorkerSetup } from './group-start.ts';
@@ -50,7 +49,7 @@ export interface WorkerHealth extends Health {
   readonly running: number;
   /** Time for which the oldest of them has run, in ms; 0 without one. Only the application knows how long is too long. */
   readonly longestMs: number;
-  /** What the worker does for schedules; only for a queue of `defineQueue`. It has no effect on `isReady` and `isLive`. */
+  /** Only for a queue of `defineQueue`. It has no effect on `isReady` and `isLive`. */
   readonly schedules?: SchedulerHealth;
 }
 
@@ -85,8 +84,6 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
   readonly #handler: (job: RunningJob<K, V>) => unknown;
   /** Membership in the share group; only with the Kafka protocol. */
   readonly #membership: ShareMembership | undefined;
-  /** The election of the worker that runs the schedules; only for a queue of `defineQueue`. */
-  readonly #election: SchedulerElection | undefined;
   readonly #groupStart: GroupStart;
   readonly #deliveryLimit: DeliveryLimit;
   readonly #partitions: SharedPartitions;
@@ -94,7 +91,7 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
   readonly #ready: PromiseWithResolvers<void> = Promise.withResolvers();
   readonly #removeSignal: () => void;
   readonly #onClosed: () => void;
-  readonly #needsValue: boolean;
+  readonly #isDefinedQueue: boolean;
   readonly #finished: PromiseWithResolvers<void> = Promise.withResolvers();
   readonly #held: HeldRecords;
   /** Records that arrived while all handlers were busy. Each broker has sent at most as many as were idle. */
@@ -134,15 +131,13 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
       onClosed,
       readFields,
       setup,
-      needsValue,
-      election,
+      isDefinedQueue,
       peers,
     }: {
       readonly peers: WorkerPeers;
-      readonly election?: SchedulerElection;
       readonly setup: WorkerSetup;
-      /** Whether a record without a value fails at once, because the type of the handler promises one. */
-      readonly needsValue: boolean;
+      /** Whether the queue is one of `defineQueue`, whose handler has the promise of a value in each job. */
+      readonly isDefinedQueue: boolean;
       readonly readFields?: FieldsReader<K, V> | undefined;
       readonly handler: (job: RunningJob<K, V>) => unknown;
       readonly onClosed: () => void;
@@ -162,8 +157,7 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
     this.#readFields = readFields;
     this.#handler = tracedHandler(source.ports.tracing, this.#settings.group, handler);
     this.#onClosed = onClosed;
-    this.#election = election;
-    this.#needsValue = needsValue;
+    this.#isDefinedQueue = isDefinedQueue;
     this.closed = this.#finished.promise.then(() => {
       if (this.#failure !== undefined) throw this.#failure;
     });
@@ -174,10 +168,7 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
     this.#membership = source.isKafka ? new ShareMembership(source, this.#of) : undefined;
     this.#groupStart = new GroupStart(source, this.#of, setup, {
       onChange: () => this.#partitions.assignmentChanged(),
-      onReady: () => {
-        this.#ready.resolve(undefined);
-        election?.run().catch((error: unknown) => this.#fail(asFailure(error)));
-      },
+      onReady: () => this.#ready.resolve(undefined),
       onSetUp: (fixed) => this.#adopt(options, fixed),
     });
     this.#deliveryLimit = new DeliveryLimit(source.ports.clock, this.#groupStart.configs);
@@ -259,7 +250,7 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
       ...this.#state(),
       running: this.#running,
       longestMs,
-      ...(this.#election && { schedules: this.#election.health() }),
+      ...(this.#isDefinedQueue && { schedules: { state: 'brokers', reason: '' } }),
     };
   }
 
@@ -278,7 +269,7 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
     this.#partitions.unsubscribe();
     this.#startJobs();
     // A record that is on its way when the stream ends would lose an attempt.
-    await Promise.all([this.#partitions.lastPushes(), this.#election?.close(), this.#membership?.leave()]);
+    await Promise.all([this.#partitions.lastPushes(), this.#membership?.leave()]);
     const { timers } = this.#source.ports;
     while (this.#arriving > 0 || (this.#jobCount > 0 && !this.#isCutOff)) await this.#nextSettled();
     this.#closeLimit.end();
@@ -312,7 +303,7 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
 
   #handBack(held: HeldRecord): void {
     if (!held.mayHandBack && !held.attempt.isLost) {
-      const reason = 'the job was interrupted by the close, and its broker or the Kafka protocol counts every delivery';
+      const reason = 'the job was interrupted by the close, and the Kafka protocol counts every delivery';
       this.#warnThrottled('worker.attempt_used_up', { ...this.#fieldsOf(held), reason });
     }
     if (held.attempt.isLost) this.#held.drop(held);
@@ -446,7 +437,7 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
       const attemptsMax = await this.#attemptsOfUnreadable(held);
       return this.#attemptFailed(held, err, 'worker.bad_record', attempt >= attemptsMax);
     }
-    if (this.#needsValue && message.value === null) {
+    if (this.#isDefinedQueue && message.value === null) {
       const at = { topic: this.#of.topic, partition: held.from.partition };
       const text = `the record at offset ${held.offset} has no value, which a job needs`;
       return this.#giveUp(held, new MoldauError('BAD_RECORD', text, at));
