@@ -3,8 +3,8 @@ import { MoldauError } from '../../core/base/errors.ts';
 import { delay } from '../../core/base/waiting.ts';
 import type { CallOptions } from '../../core/cluster/broker-calls.ts';
 import type { ClientParts } from '../../core/cluster/client-parts.ts';
-import type { StopAnswer } from '../calls/admin-types.ts';
 import { askAnyBroker } from '../calls/admin-calls.ts';
+import type { StopAnswer } from '../calls/admin-types.ts';
 
 /** Pause between two questions. Each costs the active controller a visit of all partitions. */
 const RECHECK_MS = 500;

@@ -1,12 +1,6 @@
 /** The admin's calls for single jobs. The leaders of their partitions answer. */
 
-import {
-  type KnownOptions,
-  present,
-  randomUuid,
-  stringifiable,
-  type UnaryMethod,
-} from '@moldau/base';
+import { type KnownOptions, present, randomUuid, stringifiable, type UnaryMethod } from '@moldau/base';
 import {
   type AlterJobResponse,
   type ListJobsResponse,
@@ -83,7 +77,8 @@ export async function alterJob(
     !id.startsWith('@') &&
     responses.some((each) => each.outcome === 'changed' && !each.freesIds)
   ) {
-    const reason = 'a new job with a cancelled id may be dropped within idWindow, so check duplicate in the result of send: the partition has too many scattered cancellations';
+    const reason =
+      'a new job with a cancelled id may be dropped within idWindow, so check duplicate in the result of send: the partition has too many scattered cancellations';
     source.ports.logger.warn('queue.id_not_freed', { group, id, reason });
   }
   return { outcome, mayHaveStarted: responses.some((each) => each.outcome === outcome && each.mayHaveStarted) };

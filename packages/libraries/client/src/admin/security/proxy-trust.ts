@@ -1,7 +1,7 @@
 import { ApiService, type DescribeProxyTrustResponse } from '@moldau/proto';
 import type { ClientParts } from '../../core/cluster/client-parts.ts';
-import type { AdminOptions } from '../calls/admin-options.ts';
 import { askAnyBroker } from '../calls/admin-calls.ts';
+import type { AdminOptions } from '../calls/admin-options.ts';
 
 /**
  * Asks a broker whether it takes `forwardedFor` from this machine. Returns undefined over the Kafka protocol.

@@ -217,11 +217,7 @@ export class QueueSetup {
   }
 
   /** Returns why a setting differs from the declaration; undefined if that is no matter. */
-  #reasonOf(
-    setting: string,
-    declared: string | undefined,
-    { stored, former }: FoundQueue,
-  ): string | undefined {
+  #reasonOf(setting: string, declared: string | undefined, { stored, former }: FoundQueue): string | undefined {
     const { name, topic, rules, declaration, isImplied } = this.#queue;
     if (isImplied && declared === undefined) return undefined;
     const isOfWorkers = OF_WORKERS.includes(setting);

@@ -1,5 +1,6 @@
 import type { Timer, Timers } from '@moldau/base';
 import type { ShareStream } from './share-stream.ts';
+import type { WorkerProtocol } from './worker-protocol.ts';
 
 // A last attempt is here the last delivery of a job that was in a crash. It runs alone, so that no other job can crash it.
 //
@@ -27,15 +28,15 @@ export interface WorkerLoad {
 export class BrokerTurns {
   readonly #timers: Timers;
   readonly #onChange: () => void;
-  readonly #isKafka: boolean;
+  readonly #hasOffers: boolean;
   /** The brokers that are still to be asked; undefined between rounds. */
   #round: ShareStream[] | undefined;
   #hasNewPartitions = false;
   #turn: { readonly stream: ShareStream; readonly timer: Timer } | undefined;
 
-  constructor(timers: Timers, { isKafka }: { readonly isKafka: boolean }, onChange: () => void) {
+  constructor(timers: Timers, { hasOffers }: Pick<WorkerProtocol, 'hasOffers'>, onChange: () => void) {
     this.#timers = timers;
-    this.#isKafka = isKafka;
+    this.#hasOffers = hasOffers;
     this.#onChange = onChange;
   }
 
@@ -51,13 +52,13 @@ export class BrokerTurns {
 
   /** Notes that the worker starts a last attempt. Its broker may have more of them, so it is asked first. */
   lastAttemptFrom(stream: ShareStream, active: readonly ShareStream[]): void {
-    if (!this.#isKafka || active.length < 2) return;
+    if (this.#hasOffers || active.length < 2) return;
     this.#round = [stream, ...(this.#round ?? active).filter((each) => each !== stream)];
   }
 
   /** Limits the streams for a last attempt, and returns true. Returns false if all brokers may deliver as usual. */
   limit(active: readonly ShareStream[], { isEmpty, hasLastAttempt }: WorkerLoad): boolean {
-    if (this.#isKafka && this.#hasNewPartitions && isEmpty && active.length > 1) this.#round = [...active];
+    if (!this.#hasOffers && this.#hasNewPartitions && isEmpty && active.length > 1) this.#round = [...active];
     this.#hasNewPartitions = false;
     if (this.#turn?.stream.isAsked === false) this.#endTurn();
     const offering = this.#turn?.stream ?? active.find(({ hasOffer }) => hasOffer);

@@ -1,13 +1,12 @@
-import { type AbortSignalLike, NO_ERROR } from '@moldau/base';
-import { ShareApiService } from '@moldau/proto';
+import type { AbortSignalLike } from '@moldau/base';
 import type { QueueDeclaration } from '../../admin/queues/queue-types.ts';
 import { MoldauError } from '../../core/base/errors.ts';
 import { abortable, backoffMs, delay, LinkedAbortController } from '../../core/base/waiting.ts';
 import type { ClientParts } from '../../core/cluster/client-parts.ts';
 import type { KnownTopic } from '../../core/cluster/cluster-metadata.ts';
 import { leaderFailure } from '../../core/cluster/health.ts';
-import { askLeaders } from '../../core/cluster/leader-calls.ts';
 import { GroupConfigs } from './group-configs.ts';
+import type { GroupOfTopic, WorkerProtocol } from './worker-protocol.ts';
 
 // A worker reads a topic only when its queue is set up there, because the first read fixes where a group
 // starts. A topic that was created again, and that of another cluster, need a setup of their own.
@@ -31,10 +30,6 @@ interface GroupStartEvents {
   readonly onSetUp: (fixed: QueueDeclaration | undefined) => void;
 }
 
-/** Timeout of one attempt to set start offsets. Attempts are repeated until the worker is closed. */
-const ATTEMPT_TIMEOUT_MS = 10_000;
-/** Partitions in one call, which is below the limit of brokers. */
-const PARTITIONS_PER_CALL = 1_000;
 /** Interval of the metadata requests for a topic that does not exist yet. */
 const MISSING_POLL_MS = 1_000;
 
@@ -43,6 +38,7 @@ export class GroupStart {
   readonly #source: ClientParts;
   readonly #group: string;
   readonly #topic: string;
+  readonly #protocol: WorkerProtocol;
   readonly #setup: WorkerSetup;
   readonly #events: GroupStartEvents;
   readonly #aborter = new LinkedAbortController();
@@ -56,8 +52,8 @@ export class GroupStart {
 
   constructor(
     source: ClientParts,
-    { group, topic }: Readonly<Record<'group' | 'topic', string>>,
-    setup: WorkerSetup,
+    { group, topic }: GroupOfTopic,
+    { protocol, setup }: { readonly protocol: WorkerProtocol; readonly setup: WorkerSetup },
     events: GroupStartEvents,
   ) {
     this.configs = new GroupConfigs(source, group, this.#aborter);
@@ -65,6 +61,7 @@ export class GroupStart {
     this.#setUpIn = source.standby?.stay;
     this.#group = group;
     this.#topic = topic;
+    this.#protocol = protocol;
     this.#setup = setup;
     this.#events = events;
   }
@@ -84,12 +81,11 @@ export class GroupStart {
   }
 
   mayRead({ topicId, partition }: { readonly topicId: string; readonly partition: number }): boolean {
-    if (this.#source.isKafka) return this.#isReady;
     return topicId === this.#started.topicId && this.#started.partitions.has(partition);
   }
 
   /**
-   * Sets the queue up and stores its start offsets. Over gRPC it runs until {@link end}, because the topic may change.
+   * Sets the queue up and stores its start offsets. It runs until {@link end}, because the topic may change.
    *
    * @throws MoldauError if the group cannot start
    */
@@ -97,12 +93,9 @@ export class GroupStart {
     try {
       await this.#withRetries(async () => {
         const topic = this.#setup.createsTopic ? undefined : await this.#currentTopic();
-        // The call needs the rights to read. A worker without them must not bind the topic of others to a queue.
-        if (topic !== undefined && !this.#source.isKafka) await this.#listStarted(topic.topicId);
+        if (topic !== undefined) await this.#protocol.checkRights(topic, this.#aborter);
         await this.#setUp();
       });
-      // With the Kafka protocol the configs of the group decide its start, in every topic and partition.
-      if (this.#source.isKafka) return this.#becomeReady();
       for (;;) {
         const topic = await this.#withRetries(() => this.#startMissing());
         if (topic === undefined) continue;
@@ -144,53 +137,11 @@ export class GroupStart {
     }
     const { partitions: started } = this.#started;
     if (started.size >= partitionCount) return topic;
-    for (const partition of await this.#listStarted(topicId)) started.add(partition);
-    this.#events.onChange();
-    const missing = Array.from({ length: partitionCount }, (_, index) => index).filter((each) => !started.has(each));
-    for (let at = 0; at < missing.length; at += PARTITIONS_PER_CALL)
-      await this.#start(topicId, missing.slice(at, at + PARTITIONS_PER_CALL));
-    return missing.length === 0 ? topic : undefined;
-  }
-
-  async #listStarted(topicId: string): Promise<readonly number[]> {
-    const request = { groupId: this.#group, topicId };
-    const { partitions } = await this.#source.calls.any(
-      (channel, options) => channel.call(ShareApiService.listShareStarts, request, options),
-      { timeoutMs: ATTEMPT_TIMEOUT_MS, signal: this.#aborter },
-    );
-    return partitions;
-  }
-
-  async #start(topicId: string, partitions: readonly number[]): Promise<void> {
-    const { partitions: started } = this.#started;
-    const queries = partitions.map((partition) => ({ topic: this.#topic, partition }));
-    try {
-      await askLeaders(this.#source, queries, {
-        what: 'start offsets',
-        timeoutMs: ATTEMPT_TIMEOUT_MS,
-        signal: this.#aborter,
-        call: async (channel, asked, timeoutMs) => {
-          const request = {
-            groupId: this.#group,
-            topicId,
-            start: 'earliest' as const,
-            partitions: asked.map((each) => each.partition),
-          };
-          const { results } = await channel.call(ShareApiService.startShare, request, {
-            timeoutMs,
-            signal: this.#aborter,
-          });
-          // These are read at once, also if another partition is offline.
-          for (const [index, { partition }] of asked.entries())
-            if (results[index]?.errorCode === NO_ERROR) started.add(partition);
-          this.#events.onChange();
-          return results;
-        },
-      });
-    } catch (cause) {
-      if (this.#aborter.aborted || this.#source.metadata.topic(this.#topic)?.topicId === topicId) throw cause;
-      throw new MoldauError('UNKNOWN_TOPIC_ID', `topic ${this.#topic} was deleted`, { cause, retriable: true });
-    }
+    const onStarted = (partitions: readonly number[]): void => {
+      for (const partition of partitions) started.add(partition);
+      this.#events.onChange();
+    };
+    return (await this.#protocol.start(topic, onStarted, this.#aborter)) ? undefined : topic;
   }
 
   /** Returns the topic as it is now, and waits for one that does not exist. */

@@ -8,8 +8,8 @@ import type { LeaderSource } from '../../core/cluster/leader-calls.ts';
 import type { Suspects } from '../../core/cluster/lookout.ts';
 import { BrokerTurns, type WorkerLoad } from './broker-turns.ts';
 import { idleShares } from './idle-shares.ts';
-import type { ShareMembership } from './share-membership.ts';
 import { losesRecords, ShareStream, shareGroupsUnsupported } from './share-stream.ts';
+import type { WorkerProtocol } from './worker-protocol.ts';
 
 /** Where a push came from. Its records are acknowledged there. */
 export interface PushSource {
@@ -68,8 +68,7 @@ export class SharedPartitions {
   readonly #source: LeaderSource;
   readonly #of: Member;
   readonly #startedMs: number;
-  /** Membership in the share group; only with the Kafka protocol. */
-  readonly #membership: ShareMembership | undefined;
+  readonly #protocol: WorkerProtocol;
   readonly #events: SharedPartitionsEvents;
   readonly #lanes = new Map<number, Lane>();
   /** The open streams, by the address of their broker. */
@@ -96,18 +95,13 @@ export class SharedPartitions {
       .flatMap(({ silence }) => silence.suspect(nowMs, this.#source.metadata) ?? []);
   };
 
-  constructor(
-    source: LeaderSource,
-    of: Member,
-    membership: ShareMembership | undefined,
-    events: SharedPartitionsEvents,
-  ) {
+  constructor(source: LeaderSource, of: Member, protocol: WorkerProtocol, events: SharedPartitionsEvents) {
     this.#source = source;
     this.#of = of;
     this.#startedMs = source.ports.clock.nowMs();
-    this.#membership = membership;
+    this.#protocol = protocol;
     this.#events = events;
-    this.#turns = new BrokerTurns(source.ports.timers, { isKafka: membership !== undefined }, events.onTurn);
+    this.#turns = new BrokerTurns(source.ports.timers, protocol, events.onTurn);
     this.#removeListener = source.metadata.onChange(() => this.#workSoon());
     source.metadata.lookout.watch(this.#suspects);
     this.#refresh();
@@ -294,7 +288,7 @@ export class SharedPartitions {
     const subscription = stream.subscribe(
       {
         groupId: this.#of.group,
-        memberId: this.#membership?.memberId ?? '',
+        memberId: this.#protocol.memberId,
         topicId,
         partition,
         claimant: { ...this.#of.claimant, ageMs: Math.floor(this.#source.ports.clock.nowMs() - this.#startedMs) },

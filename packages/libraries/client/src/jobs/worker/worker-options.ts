@@ -102,34 +102,19 @@ const TIMEOUT_MS_MAX = 24 * 86_400_000;
 const CONCURRENCY_MAX = 10_000;
 const BACKOFF_MS_MAX = 30 * 24 * 60 * 60_000;
 
-/** @throws MoldauError INVALID_ARGUMENT, UNSUPPORTED_VERSION */
-export function workerSettings<K, V>(
-  topic: string,
-  options: WorkerOptions<K, V>,
-  handler: unknown,
-  isKafka: boolean,
-): WorkerSettings {
+/** @throws MoldauError INVALID_ARGUMENT */
+export function workerSettings<K, V>(topic: string, options: WorkerOptions<K, V>, handler: unknown): WorkerSettings {
   checkText('topic', topic);
   if (typeof handler !== 'function')
     throw invalid(`the handler of a worker must be a function, not ${kindOf(handler)}`);
-  const { group, concurrency = 1, from, backoff = isKafka ? { firstMs: 0 } : {} } = options;
+  const { group, concurrency = 1, from } = options;
   checkText('group', group);
   if (group === '') throw invalid('group must not be empty');
   if (!Number.isInteger(concurrency) || concurrency < 1 || concurrency > CONCURRENCY_MAX)
     throw invalid(`concurrency must be a whole number from 1 to ${CONCURRENCY_MAX}, not ${concurrency}`);
   if (from !== undefined && from !== 'earliest' && from !== 'latest')
     throw invalid(`from must be earliest or latest, not ${String(from)}`);
-  const rules = jobRules(topic, { ...options, backoff });
-  if (isKafka && Math.min(rules.backoff.firstMs, rules.backoff.maxMs) > 0)
-    throw needsGrpc('backoff', 'delay a failed record');
-  if (isKafka && from === 'latest') throw needsGrpc("from: 'latest'", 'start a group at the end without missing jobs');
-  if (isKafka && rules.orderBy !== undefined) throw needsGrpc('orderBy', 'declare an order');
-  return { ...rules, group, concurrency };
-}
-
-function needsGrpc(option: string, purpose: string): MoldauError {
-  const advice = `leave ${option} out, or use the gRPC addresses of a Moldau cluster`;
-  return new MoldauError('UNSUPPORTED_VERSION', `the Kafka protocol cannot ${purpose}: ${advice}`);
+  return { ...jobRules(topic, options), group, concurrency };
 }
 
 /** @throws MoldauError INVALID_ARGUMENT */

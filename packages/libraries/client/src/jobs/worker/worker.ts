@@ -27,8 +27,9 @@ import type { SchedulerHealth } from '../schedules/schedule-types.ts';
 import { AttemptedJob } from './attempt.ts';
 import { DeliveryLimit } from './delivery-limit.ts';
 import { GroupStart, type WorkerSetup } from './group-start.ts';
+import { GrpcProtocol } from './grpc-protocol.ts';
 import { HANDED_BACK, type HeldRecord, HeldRecords } from './held-records.ts';
-import { ShareMembership } from './share-membership.ts';
+import { KafkaProtocol } from './kafka-protocol.ts';
 import { ACCEPTED } from './share-stream.ts';
 import { type PushSource, SharedPartitions } from './shared-partitions.ts';
 import { sharedRecords } from './shared-records.ts';
@@ -42,6 +43,7 @@ import {
   workerBackoffMs,
   workerSettings,
 } from './worker-options.ts';
+import type { GroupOfTopic, WorkerProtocol } from './worker-protocol.ts';
 
 /** The state of a worker. */
 export interface WorkerHealth extends Health {
@@ -76,14 +78,13 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
    */
   readonly ready: Promise<void>;
   readonly #source: ClientParts;
-  readonly #of: { readonly group: string; readonly topic: string };
+  readonly #of: GroupOfTopic;
   #settings: WorkerSettings;
   readonly #decoder: MessageDecoder<K, V>;
   /** Decodes and validates keys and values; only for a typed topic. */
   readonly #readFields: FieldsReader<K, V> | undefined;
   readonly #handler: (job: RunningJob<K, V>) => unknown;
-  /** Membership in the share group; only with the Kafka protocol. */
-  readonly #membership: ShareMembership | undefined;
+  readonly #protocol: WorkerProtocol;
   readonly #groupStart: GroupStart;
   readonly #deliveryLimit: DeliveryLimit;
   readonly #partitions: SharedPartitions;
@@ -144,14 +145,19 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
     },
   ) {
     warnOfWorkerOptions(source.ports.logger, options);
-    this.#settings = workerSettings(topic, options, handler, source.isKafka);
+    const settings = workerSettings(topic, options, handler);
+    this.#of = { group: settings.group, topic };
+    const protocol: WorkerProtocol = source.isKafka
+      ? new KafkaProtocol(source, this.#of)
+      : new GrpcProtocol(source, this.#of);
+    this.#protocol = protocol;
+    this.#settings = protocol.adapt(settings, options);
     const { key, value, signal } = options;
     this.#source = source;
     this.#handlers = new RunningHandlers(source.ports, 'worker');
     this.#closeLimit = new CloseLimit(source.ports.timers, (timeoutMs) => this.#cutOff(timeoutMs));
     this.#surplus = new SurplusJobs(source.ports.timers, this.#waiting, (held) => this.#held.settle(held, HANDED_BACK));
     this.#throttle = new LogThrottle(source.ports.timers);
-    this.#of = { group: this.#settings.group, topic };
     const warnOfFrame = frameWarning(source.ports.logger);
     this.#decoder = { key: codecOrBytes(key), value: codecOrBytes(value), onBadRecord: 'fail', warnOfFrame };
     this.#readFields = readFields;
@@ -165,12 +171,16 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
     this.closed.catch(() => undefined);
     this.ready = this.#ready.promise;
     this.ready.catch(() => undefined);
-    this.#membership = source.isKafka ? new ShareMembership(source, this.#of) : undefined;
-    this.#groupStart = new GroupStart(source, this.#of, setup, {
-      onChange: () => this.#partitions.assignmentChanged(),
-      onReady: () => this.#ready.resolve(undefined),
-      onSetUp: (fixed) => this.#adopt(options, fixed),
-    });
+    this.#groupStart = new GroupStart(
+      source,
+      this.#of,
+      { protocol, setup },
+      {
+        onChange: () => this.#partitions.assignmentChanged(),
+        onReady: () => this.#ready.resolve(undefined),
+        onSetUp: (fixed) => this.#adopt(options, fixed),
+      },
+    );
     this.#deliveryLimit = new DeliveryLimit(source.ports.clock, this.#groupStart.configs);
     this.#held = new HeldRecords(source.ports, this.#settings, {
       peers,
@@ -185,8 +195,8 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
       onFailure: (error) => this.#fail(asFailure(error)),
     });
     const member = { ...this.#of, claimant: this.#held.claimant };
-    this.#partitions = new SharedPartitions(source, member, this.#membership, {
-      mayRead: (partition) => this.#groupStart.mayRead(partition) && (this.#membership?.isAssigned(partition) ?? true),
+    this.#partitions = new SharedPartitions(source, member, protocol, {
+      mayRead: (partition) => this.#groupStart.mayRead(partition) && protocol.isAssigned(partition),
       onPush: (push, from) => this.#onPush(push, from),
       createsTopic: () => setup.createsTopic && !this.#groupStart.isReady,
       onSources: () => this.#held.followSources(),
@@ -194,9 +204,7 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
       onTurn: () => this.#startJobs(),
       onFailure: (error) => this.#fail(error),
     });
-    this.#membership
-      ?.run(() => this.#partitions.assignmentChanged())
-      .catch((error: unknown) => this.#fail(asFailure(error)));
+    protocol.join(() => this.#partitions.assignmentChanged()).catch((error: unknown) => this.#fail(asFailure(error)));
     this.#groupStart.run().catch((error: unknown) => this.#fail(asFailure(error)));
     const onAbort = (): void => this.#beginClose();
     signal?.addEventListener('abort', onAbort, { once: true });
@@ -259,7 +267,7 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
     if (this.#failure !== undefined) return health('failed', this.#failure.message);
     if (this.#isClosing) return health('closed', 'the worker is closed');
     if (!this.#groupStart.isReady) return health('starting', this.#groupStart.reason);
-    return connectionHealth(metadata, this.#partitions.unread ?? this.#membership?.coordinatorFailure);
+    return connectionHealth(metadata, this.#partitions.unread ?? this.#protocol.coordinatorFailure);
   }
 
   async #drain(): Promise<void> {
@@ -269,7 +277,7 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
     this.#partitions.unsubscribe();
     this.#startJobs();
     // A record that is on its way when the stream ends would lose an attempt.
-    await Promise.all([this.#partitions.lastPushes(), this.#membership?.leave()]);
+    await Promise.all([this.#partitions.lastPushes(), this.#protocol.leave()]);
     const { timers } = this.#source.ports;
     while (this.#arriving > 0 || (this.#jobCount > 0 && !this.#isCutOff)) await this.#nextSettled();
     this.#closeLimit.end();

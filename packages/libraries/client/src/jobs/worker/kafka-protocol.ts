@@ -2,10 +2,13 @@ import { errorCodeFromNumber, NO_ERROR, randomUuid } from '@moldau/base';
 import { MoldauError } from '../../core/base/errors.ts';
 import { backoffMs, delay, LinkedAbortController } from '../../core/base/waiting.ts';
 import type { ClientParts } from '../../core/cluster/client-parts.ts';
+import type { KnownTopic } from '../../core/cluster/cluster-metadata.ts';
 import { Coordinator, type CoordinatorOptions } from '../../core/cluster/coordinator/coordinator.ts';
 import { groupError } from '../../core/cluster/coordinator/group-errors.ts';
 import { SHARE_HEARTBEAT, type ShareHeartbeatResponse } from '../../core/kafka/calls/share-calls.ts';
 import { shareGroupsUnsupported } from './share-stream.ts';
+import type { WorkerOptions, WorkerSettings } from './worker-options.ts';
+import type { GroupOfTopic, WorkerProtocol } from './worker-protocol.ts';
 
 const JOIN_EPOCH = 0;
 const LEAVE_EPOCH = -1;
@@ -18,11 +21,12 @@ const LEAVE_TIMEOUT_MS = 2_000;
 const UNASSIGNED_INTERVAL_MS = 500;
 
 /**
- * A worker's membership in its share group by the Kafka protocol (KIP-932). The coordinator assigns partitions. They
- * need no handover, because several members may read the same one.
+ * A worker over the Kafka protocol (KIP-932). It joins its share group, whose coordinator assigns partitions. They need
+ * no handover, because several members may read the same one.
  */
-export class ShareMembership {
+export class KafkaProtocol implements WorkerProtocol {
   readonly memberId: string;
+  readonly hasOffers = false;
   readonly #source: ClientParts;
   readonly #topic: string;
   readonly #coordinator: Coordinator;
@@ -31,11 +35,31 @@ export class ShareMembership {
   /** Partitions by topic id. */
   #assigned: ReadonlyMap<string, ReadonlySet<number>> = new Map();
 
-  constructor(source: ClientParts, { group, topic }: { readonly group: string; readonly topic: string }) {
+  constructor(source: ClientParts, { group, topic }: GroupOfTopic) {
     this.memberId = randomUuid(source.ports.random);
     this.#source = source;
     this.#topic = topic;
     this.#coordinator = new Coordinator(source, group);
+  }
+
+  adapt(settings: WorkerSettings, given: Pick<WorkerOptions, 'backoff' | 'from'>): WorkerSettings {
+    const { firstMs, maxMs } = settings.backoff;
+    if (given.backoff !== undefined && Math.min(firstMs, maxMs) > 0)
+      throw needsGrpc('backoff', 'delay a failed record');
+    if (given.from === 'latest') throw needsGrpc("from: 'latest'", 'start a group at the end without missing jobs');
+    if (settings.orderBy !== undefined) throw needsGrpc('orderBy', 'declare an order');
+    return { ...settings, backoff: { firstMs: 0, maxMs } };
+  }
+
+  /** The setup changes only the group and its dead-letter topic, so it binds no topic. */
+  checkRights(): Promise<void> {
+    return Promise.resolve();
+  }
+
+  /** The configs of the group decide its start, in every partition. */
+  start({ partitionCount }: KnownTopic, onStarted: (partitions: readonly number[]) => void): Promise<boolean> {
+    onStarted(Array.from({ length: partitionCount }, (_, partition) => partition));
+    return Promise.resolve(false);
   }
 
   isAssigned({ topicId, partition }: { readonly topicId: string; readonly partition: number }): boolean {
@@ -46,8 +70,7 @@ export class ShareMembership {
     return this.#coordinator.failure;
   }
 
-  /** Sends heartbeats until {@link leave}. @throws MoldauError if the group rejects this member */
-  async run(onAssigned: () => void): Promise<void> {
+  async join(onAssigned: () => void): Promise<void> {
     const { timers, random, logger } = this.#source.ports;
     let failedAttempts = 0;
     for (let waitMs = 0; ; ) {
@@ -66,7 +89,6 @@ export class ShareMembership {
     }
   }
 
-  /** Gives the partitions to the other members. Acquired records can still be acknowledged. */
   async leave(): Promise<void> {
     this.#aborter.abort(new MoldauError('CLOSED', 'the worker is closed'));
     try {
@@ -99,4 +121,9 @@ export class ShareMembership {
     const { errorMessage } = response;
     throw errorMessage ? new MoldauError(code, `group ${groupId}: ${errorMessage}`) : groupError(code, groupId);
   }
+}
+
+function needsGrpc(option: string, purpose: string): MoldauError {
+  const advice = `leave ${option} out, or use the gRPC addresses of a Moldau cluster`;
+  return new MoldauError('UNSUPPORTED_VERSION', `the Kafka protocol cannot ${purpose}: ${advice}`);
 }
