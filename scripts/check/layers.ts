@@ -335,9 +335,10 @@ export const FOLDERS: Readonly<Record<string, Readonly<Record<string, readonly s
   client: {
     '.': [...BELOW_JOBS, 'jobs/**'],
 
-    'jobs/outbox': [...BELOW_JOBS, 'jobs/queue'],
-    'jobs/queue': [...BELOW_JOBS, 'jobs/worker', 'jobs/schedules'],
-    'jobs/worker': [...BELOW_JOBS, 'jobs/schedules'],
+    'jobs/outbox': [...BELOW_JOBS, 'jobs/queue', 'jobs/sending'],
+    'jobs/queue': [...BELOW_JOBS, 'jobs/worker', 'jobs/schedules', 'jobs/sending'],
+    'jobs/worker': [...BELOW_JOBS, 'jobs/schedules', 'jobs/sending'],
+    'jobs/sending': BELOW_JOBS,
     'jobs/schedules': BELOW_JOBS,
     jobs: [],
 

@@ -113,7 +113,9 @@ test(
       await until('the jobs have run', () => awaited.every((job) => jobs.includes(job)));
       return jobs;
     };
-    await client.admin().createTopics([{ name: 'mails', partitions: 2, replicationFactor: 1 }]);
+    await client
+      .admin()
+      .createTopics([{ name: 'mails', partitions: 2, replicationFactor: 1, configs: { 'retention.ms': '-1' } }]);
     await using producer = client.producer({ value: string() });
     for (const partition of [0, 1]) await producer.send('mails', { value: `done ${partition}`, partition });
     await work(client, ['done 0', 'done 1'], { from: 'earliest' });
@@ -145,6 +147,7 @@ test('queues: what Apache Kafka lacks is refused, and the error names Moldau', a
   const declared = defineQueue('declared', { value: string() });
   const calls = {
     orderBy: () => client.worker('undeclared', { group: 'undeclared', orderBy: 'key' }, () => undefined).closed,
+    delay: () => client.producer({ value: string() }).send('undeclared', { value: 'v' }, { delay: '1h' }),
     send: () => client.queue(declared).send('v'),
     worker: () => client.worker(declared, {}, () => undefined).closed,
     ensureQueue: () => client.ensureQueue(declared),
@@ -161,6 +164,9 @@ test('queues: what Apache Kafka lacks is refused, and the error names Moldau', a
     expect(error, name).toMatchObject({ code: 'UNSUPPORTED_VERSION', message: expect.stringContaining('Moldau') });
   }
   expect(await admin.listTopics()).not.toContain('declared');
+  await expect(client.worker('undeclared', { group: 'undeclared' }, () => undefined).ready).rejects.toThrow(
+    'retention.ms=-1',
+  );
 });
 
 test('KafkaSource reads Apache Kafka, and hides its aborted records', async (context) => {

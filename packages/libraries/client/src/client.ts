@@ -74,6 +74,8 @@ import { QUEUE_WORKER_OPTIONS, type QueueJob, type QueueWorkerOptions } from './
 import { ensureQueue, type QueueParts, queuesUnsupported, workerSetup } from './jobs/queue/queue-setup.ts';
 import { Schedules, type SchedulesContext } from './jobs/queue/schedules.ts';
 import { ScheduleStore } from './jobs/schedules/schedule-store.ts';
+import { DelaySupport } from './jobs/sending/delay-support.ts';
+import { JobHook, type JobHookParts } from './jobs/sending/job-hook.ts';
 import { Worker } from './jobs/worker/worker.ts';
 import type { Job, RunningJob, TypedWorkerOptions, WorkerOptions, WorkerPeers } from './jobs/worker/worker-options.ts';
 import { Shutdown } from './shutdown.ts';
@@ -152,6 +154,7 @@ export class Client {
   readonly #outboxes = new Map<string, Outbox>();
   readonly #producers = new BusyProducers();
   readonly #pools: ProducerPools;
+  readonly #hookParts: JobHookParts;
   readonly #admin: Admin;
   readonly #registrations: Registrations | undefined;
   readonly #heldRecords: WorkerPeers = new Set();
@@ -228,6 +231,11 @@ export class Client {
       sequences: new SequencePool(),
       warnings: new ProducerWarnings(ports.logger),
     };
+    this.#hookParts = {
+      source: this.#source,
+      warnings: this.#pools.warnings,
+      delaySupport: new DelaySupport(this.#source),
+    };
     if (options.onFailover !== undefined) this.onFailover(options.onFailover);
     registerParts(this, this.#source);
     this.#admin = new Admin(this.#source);
@@ -248,7 +256,7 @@ export class Client {
       {
         ...this.#source,
         registrations: this.#registrations,
-        isKafka: this.#isKafka,
+        hook: new JobHook(this.#hookParts, options),
         pools: this.#pools,
         busyProducers: this.#producers,
       },
@@ -384,6 +392,7 @@ export class Client {
       {
         ...this.#partsFor(declared),
         schedules: this.#schedulesContext(declared.name),
+        hook: new JobHook(this.#hookParts, {}),
         pools: this.#pools,
         onClosed,
       },

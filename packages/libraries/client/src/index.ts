@@ -108,7 +108,7 @@ export type {
   SendOptions,
 } from './core/producer/producer-options.ts';
 export { bytes, float64, int32, int64, json, string } from './core/records/codec.ts';
-export type { DelayOptions, DelayText } from './core/records/delays.ts';
+export type { DelayOptions, DelayText } from './core/records/delay-options.ts';
 export { type FrameWarning, frameWarning } from './core/records/frames.ts';
 export {
   type HeadersInit,

@@ -109,19 +109,24 @@ test('idle groups: a stopped group is warned, told what it has lost, and at last
   await soon({ groupId: 'billing' }).toEqual(['group billing has lost up to 4 records of orders']);
 });
 
-test('idle groups: a worker over kafka:// is warned, and told what it has lost, also after a restart', async () => {
+test('idle groups: a share group without a queue is warned, and told what it has lost, also after a restart', async () => {
   await using cluster = await startCluster({
     topics: [{ name: 'mails', partitions: 1 }],
     settings: { 'series.step.ms': 1_000 },
   });
   const client = cluster.client();
   const send = (value: string) => client.producer(CODECS).send('mails', { value, timestamp: cluster.clock.now() });
+  const setRetention = (value: string | undefined) =>
+    client.admin().alterConfigs([{ type: 'topic', name: 'mails', setting: 'retention.ms', value }], { force: true });
   const work = async (job: string): Promise<void> => {
     await send(job);
+    // This client's worker refuses a topic with retention. That of another client does not.
+    await setRetention('-1');
     const done: unknown[] = [];
     await using overKafka = createClient({ bootstrap: cluster.kafka.map((address) => `kafka://${address}`) });
     await using _worker = overKafka.worker('mails', { group: 'mailers', ...CODECS }, (each) => done.push(each.value));
     await expect.poll(() => done, { timeout: 30_000 }).toEqual([job]);
+    await setRetention(undefined);
   };
   const told = async () =>
     (await client.admin().diagnose({ groupId: 'mailers' })).problems.filter(({ kind }) => kind.startsWith('group-'));

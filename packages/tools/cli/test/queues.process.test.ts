@@ -14,7 +14,10 @@ test('queues: list and describe count the jobs with and without a worker, and de
   await send('slow');
   const [started, released] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
   const options = { group: 'mailers', value: string(), concurrency: 1, retries: 0 };
-  // Over the Kafka protocol a worker declares no queue, so retention does not wait for its jobs.
+  // Over the Kafka protocol a worker declares no queue, so it starts only on a topic without retention.
+  const setRetention = (value: string | undefined) =>
+    admin.alterConfigs([{ type: 'topic', name: 'prices', setting: 'retention.ms', value }], { force: true });
+  await setRetention('-1');
   await using kafka = createClient({ bootstrap: cluster.nodes.kafka.map((address) => `kafka://${address}`) });
   const worker = kafka.worker('prices', options, async ({ value }) => {
     if (value === 'bad') throw new Error('no such user');
@@ -22,6 +25,7 @@ test('queues: list and describe count the jobs with and without a worker, and de
     await released.promise;
   });
   await started.promise;
+  await setRetention(undefined);
   await producer.send('prices', { value: 'old', timestamp: Date.now() - 9.5 * 60_000 });
   await send('new');
   await send('too late', { 'deliver-after': '30d' });

@@ -13,6 +13,8 @@ export const describeCluster = defineApi({
     endpointType: { type: 'int8', versions: '1+', default: 1 },
     /** Whether to include fenced brokers. */
     includeFencedBrokers: { type: 'bool', versions: '2+', default: false },
+    /** Whether to include `hasDelays`. Only Moldau has it, so its tag is far from Kafka's. */
+    asksForDelays: { type: 'bool', tag: 19_779, default: false },
   },
   response: {
     /** How long a quota delayed the request, in ms. */
@@ -47,5 +49,7 @@ export const describeCluster = defineApi({
     clusterAuthorizedOperations: { type: 'int32', default: -2_147_483_648 },
     /** Id of the restore that has filled the cluster. Only Moldau has it, so its tag is far from Kafka's. */
     restoreId: { type: 'string', tag: 19_779, default: '' },
+    /** Whether share groups wait for the headers `deliver-at` and `deliver-after`. Only set if it was asked for. */
+    hasDelays: { type: 'bool', tag: 19_780, default: false },
   },
 });

@@ -29,7 +29,8 @@ async function prepare(protocol: keyof typeof ADDRESSES, values: readonly string
   const client = createClient({ bootstrap: ADDRESSES[protocol], logger });
   onTestFinished(() => client.close({ drain: false }));
   const [topic, out] = [`in-${++count}`, `out-${count}`];
-  for (const name of [topic, out]) await cluster.createTopic(name, { partitions: 1 });
+  for (const name of [topic, out])
+    await cluster.createTopic(name, { partitions: 1, configs: { 'retention.ms': '-1' } });
   await using producer = observer.producer(TEXT);
   await Promise.all(values.map((value) => producer.send(topic, { value })));
   const member = { ...TEXT, group: topic, topics: [topic], autoOffsetReset: 'earliest' } as const;

@@ -86,7 +86,8 @@ describe.each(sampled(WAYS, 2, { isCostly: true }))('the client and %s', (_, sta
   }
 
   async function newTopic(name: string, partitions = 1): Promise<string> {
-    await client.admin().createTopics([{ name, partitions }]);
+    // A worker over the Kafka protocol needs a topic without retention.
+    await client.admin().createTopics([{ name, partitions, configs: { 'retention.ms': '-1' } }]);
     return name;
   }
 

@@ -20,6 +20,7 @@ import { loseQuorum } from './losses/lose-quorum.ts';
 import type { Action } from './mix.ts';
 import { CALL, deleteTopic, insistOn } from './operator-requests.ts';
 import { mayShip } from './queues/shipping.ts';
+import { mayPack } from './share-group.ts';
 import { nameOf, SHARED_TOPIC, type Stage } from './stage.ts';
 
 /** Longest wait for a step. The operator then goes on, and the actions overlap. */
@@ -105,9 +106,11 @@ async function changeConfig(stage: Stage): Promise<boolean> {
   const later = stage.mix.slice(stage.mix.indexOf('change-config'));
   const mayEndTiering =
     !later.some((item) => item === 'undelete' || item === 'fork') && !stage.has('backups') && !mayShip(stage);
+  const policy = stage.has('compaction') ? 'compact,delete' : 'delete';
+  const retention = { ...keepsAll, 'retention.bytes': '6000', 'cleanup.policy': policy };
   const changes: Readonly<Record<string, string | undefined>>[] = [
     { 'segment.ms': '300' },
-    { ...keepsAll, 'retention.bytes': '6000', 'cleanup.policy': stage.has('compaction') ? 'compact,delete' : 'delete' },
+    ...(mayPack(stage) ? [] : [retention]),
     ...(stage.has('tiering') ? [keepsAll] : []),
     ...(stage.world.bucket && mayEndTiering ? [{ ...keepsAll, 'remote.storage.enable': 'false' }] : []),
   ];

@@ -28,7 +28,7 @@ import { ACTIONS, SHORT_TOMBSTONES_MS } from './mix.ts';
 import { outlastOutage } from './outage.ts';
 import { DeclaredQueues } from './queues/declared-queues.ts';
 import { mayShip, Shipping } from './queues/shipping.ts';
-import { ShareGroup } from './share-group.ts';
+import { mayPack, ShareGroup } from './share-group.ts';
 import { SHARED_TOPIC, type Stage } from './stage.ts';
 import { writerMachines } from './writers.ts';
 
@@ -67,8 +67,7 @@ export async function runMixed(stage: Stage): Promise<void> {
   const mirror = stage.has('mirror') ? new Mirror(stage) : undefined;
   const queues = options.jobs && new DeclaredQueues(stage, options.jobs);
   const readers: Reader[] = [
-    // A worker refuses a compacted topic.
-    ...(stage.has('share-groups') && !stage.has('compaction') ? [new ShareGroup(stage)] : []),
+    ...(mayPack(stage) ? [new ShareGroup(stage)] : []),
     ...(mayShip(stage) ? [new Shipping(stage)] : []),
     ...(stage.has('streams') ? [new ListingApplication(stage)] : []),
     ...(mirror ? [mirror] : []),

@@ -24,13 +24,18 @@ interface GroupKind {
   ) => { readonly closed: Promise<void> };
 }
 
-/** Over the Kafka protocol a worker declares no queue, so its topic can grow and retention does not wait for it. */
+/** Over the Kafka protocol a worker declares no queue, so its topic can grow. */
 const PACKERS: GroupKind = {
   host: 'worker',
   feature: 'share-groups',
   bootstrap: bootstrapKafka().map((address) => `kafka://${address}`),
   open: (client, handle) => client.worker(SHARED_TOPIC, { group: 'packers', concurrency: 4, value: string() }, handle),
 };
+
+/** Whether the shared topic has the packers. Their worker refuses a topic with compaction or retention. */
+export function mayPack(stage: Stage): boolean {
+  return stage.has('share-groups') && !stage.has('compaction') && !stage.has('long-absence');
+}
 
 /** A share group that takes the records of the shared topic as jobs, with the production worker. */
 export class ShareGroup {

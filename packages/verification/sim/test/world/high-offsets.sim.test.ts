@@ -15,7 +15,7 @@ test.each(['gRPC', 'Kafka'] as const)(
     const group = new GroupWorld(54, 'classic', { ends: ['end of offsets'], quickGroups: true });
     await group.open(1);
     await group.asAdmin(async (client, ports) => {
-      const configs = { 'mirror.state': 'mirroring' };
+      const configs = { 'mirror.state': 'mirroring', 'retention.ms': '-1' };
       await client.admin().createTopics([{ name: AGED_TOPIC, partitions: 1, replicationFactor: 3, configs }]);
       await ageTopic(group.world, client, ports);
       const earliest = { type: 'group', name: 'jobs', setting: 'share.auto.offset.reset', value: 'earliest' } as const;

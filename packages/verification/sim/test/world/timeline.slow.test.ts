@@ -331,6 +331,9 @@ test.each([
 test('timeline: rebalances of a share group name the worker that joined or went silent', async () => {
   const world = await TimelineWorld.open();
   // Only with the Kafka protocol is a worker a member of its group.
+  await world.admin((admin) =>
+    admin.alterConfigs([{ type: 'topic', name: 't', setting: 'retention.ms', value: '-1' }]),
+  );
   const bootstrap = bootstrapKafka().map((address) => `kafka://${address}`);
   const work = (client: Client): void => void client.worker('t', { group: 'jobs' }, () => undefined);
   const machine = clientMachine(world.world, 'worker', work, bootstrap);

@@ -25,6 +25,7 @@ export function describeClusterHandler(context: KafkaContext): KafkaHandler {
       endpointType,
       clusterId,
       restoreId,
+      hasDelays: request.asksForDelays,
       controllerId: context.requests.nodeId,
       brokers: [...brokers.values()].flatMap((broker) => {
         const node = kafkaNode(broker, listener);

@@ -162,6 +162,12 @@ test.each(['gRPC', 'Kafka'] as const)(
   'worker over %s: it is refused with the remedy until its queue is set up',
   async (protocol) => {
     const { world } = await opened();
+    await world.settle(
+      world
+        .client('gRPC')
+        .admin()
+        .alterConfigs([{ type: 'topic', name: 'orders', setting: 'retention.ms', value: '-1' }]),
+    );
     const ofWorker = (['topic', 'group'] as const).flatMap((type) => [
       allow('read', type),
       allow('describe-configs', type),

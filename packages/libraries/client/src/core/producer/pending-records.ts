@@ -116,7 +116,7 @@ export class PendingRecords {
     const { clock, timers } = this.#ports;
     queue.timer = timers.after(Math.max(queue.first.deadlineMs - clock.nowMs(), 0), () => {
       queue.timer = undefined;
-      const message = `the schema or the registry did not answer for the record within ${this.#timeoutMs} ms`;
+      const message = `the schema, the registry or the cluster did not answer for the record within ${this.#timeoutMs} ms`;
       for (let entry = queue.first; entry !== undefined && entry.deadlineMs <= clock.nowMs(); entry = entry.next)
         entry.outcome ??= new MoldauError('TIMED_OUT', message, { topic });
       this.#advance(topic);

@@ -15,7 +15,6 @@ import type { ClientPorts } from '../ports/ports.ts';
 import { type EncodedRecord, type RecordMetadata, recordBytesMax } from '../records/record.ts';
 import type { BufferPool } from './buffer-pool.ts';
 import type { InFlightBatch } from './in-flight-batches.ts';
-import { hasCheckedId } from './job-id-header.ts';
 
 /** Settles the promise of one record. Undefined for a record from `enqueue`, unless it is traced. */
 export type RecordSettlement =
@@ -131,7 +130,7 @@ export class ProducerBatch implements InFlightBatch {
 
   fits(record: EncodedRecord, batchBytesMax: number): boolean {
     // All records of a batch with ids get the broker's time, which must not replace the timestamp of a neighbour.
-    if (hasCheckedId(record.data) ? this.#hasOwnTimestamps : record.hasOwnTimestamp && this.#withIds !== undefined)
+    if (record.hasCheckedId ? this.#hasOwnTimestamps : record.hasOwnTimestamp && this.#withIds !== undefined)
       return false;
     return this.recordCount === 0 || this.#builder.sizeBytes + record.bytesMax <= batchBytesMax;
   }
@@ -139,7 +138,7 @@ export class ProducerBatch implements InFlightBatch {
   append(record: EncodedRecord, settlement: RecordSettlement): void {
     assert(this.#bytes === undefined, 'a closed batch accepts no records');
     this.#builder.append(record.data, record.timestamp);
-    if (hasCheckedId(record.data)) this.#withIds = (this.#withIds ?? new Set<number>()).add(this.recordCount);
+    if (record.hasCheckedId) this.#withIds = (this.#withIds ?? new Set<number>()).add(this.recordCount);
     else if (record.hasOwnTimestamp) this.#hasOwnTimestamps = true;
     this.#timestamps.push(record.timestamp);
     this.#settlements.push(settlement);

@@ -3,7 +3,7 @@ import { BATCH_HEADER_BYTES } from '@moldau/records';
 import { checkChoice, checkText } from '../base/checks.ts';
 import { MoldauError } from '../base/errors.ts';
 import { BATCH_FRAMING_BYTES_MAX, emptyRequestBytes, REQUEST_BYTES_DEFAULTS } from '../cluster/request-size.ts';
-import type { DelayOptions } from '../records/delays.ts';
+import type { DelayOptions } from '../records/delay-options.ts';
 
 /** Options of `producer.send`. */
 export interface SendOptions extends DelayOptions {
@@ -106,8 +106,8 @@ export interface ProducerOptions<K = Uint8Array, V = Uint8Array> extends Partial
    */
   readonly onDelivery?: (report: DeliveryReport) => void;
   /**
-   * What happens to a record whose header `deliver-at` or `deliver-after` cannot be read. Default `fail`: it is rejected with
-   * BAD_RECORD. `send` is for programs that pass on the records of others.
+   * What happens to a record whose header `deliver-at` or `deliver-after` cannot be read, or would be ignored by Apache
+   * Kafka. Default `fail`: it is rejected. `send` is for programs that pass on the records of others.
    */
   readonly onBadDelay?: 'fail' | 'send';
   /**

@@ -8,7 +8,6 @@ import {
   unixMsProblem,
   warnOfUnknownOptions,
 } from '@moldau/base';
-import type { RecordHeader } from '@moldau/records';
 import { partitionOfKey } from '@moldau/records';
 import { SIGNAL_OPTIONS } from '../base/call-options.ts';
 import { errorFromCall, MoldauError } from '../base/errors.ts';
@@ -18,7 +17,7 @@ import type { ClientParts } from '../cluster/client-parts.ts';
 import type { KnownTopic } from '../cluster/cluster-metadata.ts';
 import { connectionHealth, type Health, health } from '../cluster/health.ts';
 import { codecOrBytes } from '../records/codec.ts';
-import { checkDelayHeaders, type DelayOptions, delayHeader, isDelayHeader } from '../records/delays.ts';
+import type { DelayOptions } from '../records/delay-options.ts';
 import {
   CopiedRecord,
   type EncodedRecord,
@@ -26,7 +25,6 @@ import {
   type ProducerRecord,
   type RecordMetadata,
   recordBytesMax,
-  withHeaders,
   withOwnBytes,
 } from '../records/record.ts';
 import type { Transaction } from '../transactions/transaction.ts';
@@ -37,7 +35,6 @@ import { type ByTopic, type DeclaredTopic, isDeclaredTopic, warnOfDefinition } f
 import { BufferPool } from './buffer-pool.ts';
 import type { BusyProducers } from './busy-producers.ts';
 import { DeliveryClock } from './delivery-clock.ts';
-import { hasCheckedId, unconfirmedIdReason } from './job-id-header.ts';
 import { PartitionQueue } from './partition-queue.ts';
 import { StickyPartition } from './partitioner.ts';
 import { PendingRecords, type Unplaced } from './pending-records.ts';
@@ -53,6 +50,7 @@ import {
   transactionOptions,
 } from './producer-options.ts';
 import type { ProducerWarnings } from './producer-warnings.ts';
+import type { RecordHook } from './record-hook.ts';
 import { Sender } from './sender.ts';
 import type { SenderPools } from './sender-context.ts';
 import type { TopicQueues } from './sequence-pool.ts';
@@ -68,13 +66,9 @@ export interface ProducerPools extends SenderPools {
 export interface ProducerContext extends ClientParts {
   /** Undefined without a registry. */
   readonly registrations: Registrations | undefined;
-  readonly isKafka: boolean;
-  /** Only for the producer of a declared queue: returns the record as it is sent. */
-  readonly asJob?: (record: EncodedRecord) => EncodedRecord;
-  /** Only for that producer: returns what chooses the partition. It is called when the queue is set up. */
-  readonly jobKeyOf?: (record: EncodedRecord) => Uint8Array | undefined;
+  readonly hook: RecordHook;
   readonly pools: ProducerPools;
-  /** Undefined for the producer of a declared queue, which the queue closes. */
+  /** Undefined for a producer whose owner closes it. */
   readonly busyProducers?: BusyProducers;
   readonly onClosed?: () => void;
 }
@@ -104,7 +98,6 @@ export class Producer<K = Uint8Array, V = Uint8Array> {
   readonly #missingMs: number | undefined;
   readonly #codecs: { readonly key: Codec<K>; readonly value: Codec<V> };
   readonly #onDelivery: ProducerOptions<K, V>['onDelivery'];
-  readonly #checksDelays: boolean;
   /** Topics whose definitions were checked. */
   readonly #declared = new WeakSet<DeclaredTopic>();
   readonly #pool: BufferPool;
@@ -149,7 +142,6 @@ export class Producer<K = Uint8Array, V = Uint8Array> {
     this.#missingMs = options.topicTimeoutMs;
     this.#codecs = { key: codecOrBytes(options.key), value: codecOrBytes(options.value) };
     this.#onDelivery = options.onDelivery;
-    this.#checksDelays = options.onBadDelay !== 'send';
     this.#failureLog = new LogThrottle({ after: (delayMs, run) => this.#logLater(delayMs, run) });
     this.#pending = new PendingRecords(context.ports, this.#limits.deliveryTimeoutMs, {
       onReady: (topic, unplaced) => this.#route(topic, unplaced),
@@ -462,7 +454,7 @@ export class Producer<K = Uint8Array, V = Uint8Array> {
 
   #encode(to: string | DeclaredTopic, record: ProducerRecord<K, V>, delay: DelayOptions | undefined): EncodedRecord {
     this.#throwIfClosed();
-    const { ports, registrations } = this.#context;
+    const { ports, registrations, pools, hook } = this.#context;
     const nowMs = ports.clock.wallMs();
     const isTyped = isDeclaredTopic(to);
     const topic = isTyped ? to.name : to;
@@ -479,39 +471,8 @@ export class Producer<K = Uint8Array, V = Uint8Array> {
       ? encodeTypedRecord(to, record, { registrations, nowMs })
       : encodeRecord(topic, record, this.#codecs, nowMs);
     const problem = record.timestamp === undefined ? undefined : unixMsProblem(record.timestamp);
-    if (problem !== undefined) this.#warnOnce('producer.timestamp_not_ms', topic, problem);
-    if (record.timestamp !== undefined && hasCheckedId(encoded.data))
-      this.#warnOnce(
-        'producer.timestamp_of_job',
-        topic,
-        "in a declared queue, a job with an id gets the broker's time instead",
-      );
-    // Programs spread their own objects into records, so these fields may be plain data.
-    if ('delay' in record || 'at' in record) {
-      const reason = 'delay or at within a record is ignored: to delay a job, call send(topic, record, { delay })';
-      this.#warnOnce('producer.delay_misplaced', topic, reason);
-    }
-    const added = delay && delayHeader(topic, delay, record.timestamp === undefined ? undefined : nowMs);
-    const isDelayed = added !== undefined || encoded.data.headers.some(isDelayHeader);
-    const checked = this.#checkSize(topic, isDelayed ? this.#delayed(topic, encoded, added) : encoded);
-    return this.#context.asJob?.(checked) ?? checked;
-  }
-
-  /** @throws MoldauError BAD_RECORD */
-  #delayed(topic: string, record: EncodedRecord, added: RecordHeader | undefined): EncodedRecord {
-    const { headers } = record.data;
-    if (added === undefined && this.#checksDelays) checkDelayHeaders(topic, headers);
-    if (this.#context.isKafka) {
-      this.#warnOnce('producer.delay_needs_moldau', topic, 'only Moldau delays jobs: on Apache Kafka they run at once');
-    }
-    // The option replaces the delay that a job had, whose headers are sent again.
-    return added === undefined
-      ? record
-      : withHeaders(topic, record, [...headers.filter((each) => !isDelayHeader(each)), added]);
-  }
-
-  #warnOnce(event: string, topic: string, reason: string): void {
-    this.#context.pools.warnings.once(event, { topic, reason });
+    if (problem !== undefined) pools.warnings.once('producer.timestamp_not_ms', { topic, reason: problem });
+    return this.#checkSize(topic, hook.prepare(topic, encoded, record, delay));
   }
 
   #checkSize(topic: string, encoded: EncodedRecord): EncodedRecord {
@@ -655,7 +616,7 @@ export class Producer<K = Uint8Array, V = Uint8Array> {
 
   #partitionOf(topic: KnownTopic, sticky: StickyPartition, record: EncodedRecord): number {
     if (record.partition !== undefined) return record.partition;
-    const key = this.#context.jobKeyOf?.(record) ?? record.partitionKey ?? record.data.key;
+    const key = this.#context.hook.partitionKeyOf(record) ?? record.data.key;
     if (key !== null) return partitionOfKey(key, topic.partitionCount);
     return sticky.choose(topic.partitionCount, () =>
       Array.from({ length: topic.partitionCount }, (_, partition) => partition).filter(
@@ -674,10 +635,7 @@ export class Producer<K = Uint8Array, V = Uint8Array> {
       const { topic, partition } = queue;
       const { recordCount } = batch;
       if (error !== undefined && batch.unawaitedCount > 0) this.#enqueuedFailed(error, batch.unawaitedCount);
-      if (error === undefined && batch.hasUnconfirmedIds) {
-        const reason = unconfirmedIdReason({ isKafka: this.#context.isKafka, acks: this.#limits.acks });
-        this.#warnOnce('producer.job_id_unconfirmed', topic, reason);
-      }
+      if (error === undefined && batch.hasUnconfirmedIds) this.#context.hook.onUnconfirmedIds(topic);
       if (this.#transactions !== undefined && baseOffset >= 0n)
         this.#transactions.written({
           topic,

@@ -89,12 +89,14 @@ export interface EncodedRecord {
   readonly timestamp: number;
   /** Whether the caller has chosen the timestamp. */
   readonly hasOwnTimestamp?: boolean;
+  /** Whether a broker drops it if an earlier record had its id. */
+  readonly hasCheckedId?: boolean | undefined;
   readonly partition: number | undefined;
   /** Bytes that choose the partition instead of the key. */
   readonly partitionKey?: Uint8Array | undefined;
   /** Upper bound of its size in a batch. */
   readonly bytesMax: number;
-  /** Set while a validator or the registry has not answered. The key and value in `data` are then not final. */
+  /** Set while a validator, the registry or the cluster has not answered. The key and value in `data` are then not final. */
   readonly pending?: Promise<FinalFields> | undefined;
 }
 
@@ -166,6 +168,13 @@ export function withOwnBytes(record: EncodedRecord): EncodedRecord {
     data: { key: copy(data.key), value: copy(data.value), headers },
     partitionKey: partitionKey && new Uint8Array(partitionKey),
   };
+}
+
+/** Returns the record as one that is `pending` until a check has passed, and fails with its error. */
+export function waitingFor(record: EncodedRecord, check: Promise<MoldauError | undefined> | undefined): EncodedRecord {
+  if (check === undefined) return record;
+  const own = withOwnBytes(record);
+  return { ...own, pending: check.then((error) => error ?? own.pending ?? own.data) };
 }
 
 /** Returns an upper bound of the record's size in a batch. */

@@ -2,7 +2,7 @@ import type { AbortSignalLike } from '@moldau/base';
 import { MoldauError } from '../base/errors.ts';
 import type { OffsetAndMetadata } from '../cluster/coordinator/committed-offset.ts';
 import type { TransactionFailures } from '../cluster/transaction-failures.ts';
-import type { DelayOptions } from '../records/delays.ts';
+import type { DelayOptions } from '../records/delay-options.ts';
 import type { ProducerRecord, RecordMetadata } from '../records/record.ts';
 import type { ByTopic, DeclaredTopic } from '../typed/typed-topic.ts';
 import type { TransactionalIdentity } from './transactional-id.ts';

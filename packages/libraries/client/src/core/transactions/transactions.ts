@@ -7,7 +7,7 @@ import type { OffsetAndMetadata } from '../cluster/coordinator/committed-offset.
 import { isFencing, transactionError } from '../cluster/coordinator/transaction-errors.ts';
 import type { OwnEnd } from '../cluster/own-commits.ts';
 import { awaitsTakeover } from '../cluster/standby.ts';
-import type { DelayOptions } from '../records/delays.ts';
+import type { DelayOptions } from '../records/delay-options.ts';
 import type { ProducerRecord, RecordMetadata } from '../records/record.ts';
 import type { DeclaredTopic } from '../typed/typed-topic.ts';
 import { type OffsetCommitter, type OffsetTransaction, Transaction, type TransactionOutcome } from './transaction.ts';

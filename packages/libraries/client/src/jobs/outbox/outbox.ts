@@ -3,7 +3,7 @@ import { BATCH_HEADER_BYTES, JOB_ID, newJobStamp, partitionOfKey } from '@moldau
 import { MoldauError } from '../../core/base/errors.ts';
 import { jobTimeOf } from '../../core/ports/ports.ts';
 import { DELAY_OPTIONS } from '../../core/producer/producer-options.ts';
-import { checkDelayHeaders, type DelayOptions, delayHeader, isDelayHeader } from '../../core/records/delays.ts';
+import type { DelayOptions } from '../../core/records/delay-options.ts';
 import {
   type EncodedRecord,
   type ProducerRecord,
@@ -18,6 +18,7 @@ import { jobPartitionKey, jobRecord } from '../queue/job-record.ts';
 import { JOB_OPTIONS, type JobOptions } from '../queue/queue-options.ts';
 import { QueuePresence } from '../queue/queue-presence.ts';
 import type { QueueParts } from '../queue/queue-setup.ts';
+import { checkDelayHeaders, delayHeader, withDelay } from '../sending/delays.ts';
 import { checkTransaction, insertEvent, type OutboxEvent, type SqlTransaction } from './insert-event.ts';
 import { OUTBOX_ID, type OutboxTable } from './outbox-table.ts';
 import { TopicLimits } from './topic-limits.ts';
@@ -132,11 +133,9 @@ export class Outbox {
         'INVALID_ARGUMENT',
         'delay and at are options, not fields of a record: pass them in the argument after the record',
       );
-    const { headers } = encoded.data;
     const added = delayHeader(topic.name, delay, nowMs);
-    if (added !== undefined)
-      return withHeaders(topic.name, encoded, [...headers.filter((each) => !isDelayHeader(each)), added]);
-    checkDelayHeaders(topic.name, headers);
+    if (added !== undefined) return withDelay(topic.name, encoded, added);
+    checkDelayHeaders(topic.name, encoded.data.headers);
     return encoded;
   }
 

@@ -4,7 +4,7 @@ import type { QueueDeclaration } from '../../admin/queues/queue-types.ts';
 import { checkObject } from '../../core/base/checks.ts';
 import { MoldauError } from '../../core/base/errors.ts';
 import { checkTopicName } from '../../core/base/topic-name.ts';
-import { type DelayText, durationMs } from '../../core/records/delays.ts';
+import type { DelayText } from '../../core/records/delay-options.ts';
 import {
   type DeclaredTopic,
   defineTopic,
@@ -14,6 +14,7 @@ import {
   type OutputOf,
   type TopicDefinition,
 } from '../../core/typed/typed-topic.ts';
+import { durationMs } from '../sending/delays.ts';
 import { BULLMQ_ADVICE } from '../worker/bullmq-advice.ts';
 import { BACKOFF_OPTIONS, jobRules, type WorkerOptions } from '../worker/worker-options.ts';
 

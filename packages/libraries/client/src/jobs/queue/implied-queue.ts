@@ -5,11 +5,11 @@ import type { QueueDeclaration } from '../../admin/queues/queue-types.ts';
 import { MoldauError } from '../../core/base/errors.ts';
 import { bytes } from '../../core/records/codec.ts';
 import { defineTopic } from '../../core/typed/typed-topic.ts';
-import { DEAD_LETTER_TOPIC, GroupConfigs, includes } from '../worker/group-configs.ts';
+import { type Configs, DEAD_LETTER_TOPIC, GroupConfigs, includes } from '../worker/group-configs.ts';
 import type { WorkerSetup } from '../worker/group-start.ts';
 import { jobRules, type WorkerOptions } from '../worker/worker-options.ts';
 import { defineQueue } from './declared-queue.ts';
-import { GETS_ALL_JOBS, KEEPS_LETTERS, letterTopicConfigs } from './queue-settings.ts';
+import { GETS_ALL_JOBS, KEEPS_LETTERS, letterTopicConfigs, listsQueue } from './queue-settings.ts';
 import { explained, type QueueParts, QueueSetup } from './queue-setup.ts';
 
 type Options = Pick<WorkerOptions, 'group' | 'from' | 'orderBy' | 'retries' | 'timeout' | 'deadLetterTopic'>;
@@ -60,7 +60,7 @@ function defaultLetterTopic(group: string): string {
   throw new MoldauError('INVALID_ARGUMENT', message);
 }
 
-/** Does with configs what the Kafka protocol can do of a declaration. It cannot make retention wait for jobs. */
+/** Does with configs what the Kafka protocol can do of a declaration. */
 async function configureGroup(
   configs: GroupConfigs,
   topic: string,
@@ -68,8 +68,7 @@ async function configureGroup(
 ): Promise<void> {
   const { group, retries, deadLetterTopic } = options;
   const ofTopic = await configs.describe({ type: 'topic', name: topic });
-  if (ofTopic['cleanup.policy']?.includes('compact'))
-    throw new MoldauError('INVALID_CONFIG', `compaction would remove jobs that wait: read ${topic} with a consumer`);
+  if (!listsQueue(ofTopic, group)) checkKeepsJobs(topic, ofTopic);
   try {
     await configs.setDeadLetterTopic(deadLetterTopic, letterTopicConfigs(ofTopic));
   } catch (cause) {
@@ -83,4 +82,15 @@ async function configureGroup(
     await configs.set(letters, KEEPS_LETTERS);
   await configs.set({ type: 'group', name: group }, GETS_ALL_JOBS);
   if (retries !== undefined) await configs.allowAttempts(jobRules(topic, options).attemptsMax);
+}
+
+/** Refuses a topic that can delete a job which waits. Only a declared queue makes retention wait. @throws MoldauError */
+function checkKeepsJobs(topic: string, ofTopic: Configs): void {
+  if (ofTopic['cleanup.policy']?.includes('compact'))
+    throw new MoldauError('INVALID_CONFIG', `compaction would remove jobs that wait: read ${topic} with a consumer`);
+  const limits = ['retention.ms', 'retention.bytes'].filter((name) => Number(ofTopic[name]) >= 0);
+  if (limits.length === 0) return;
+  const command = `moldau topic config set ${topic} ${limits.map((name) => `${name}=-1`).join(' ')}`;
+  const message = `with kafka:// addresses, the retention of topic ${topic} would delete jobs that wait: end it with "${command}", or give the worker the gRPC addresses of a Moldau cluster`;
+  throw new MoldauError('INVALID_CONFIG', message);
 }

@@ -8,7 +8,8 @@ import { MoldauError } from '../../core/base/errors.ts';
 import { within } from '../../core/base/waiting.ts';
 import { jobTimeOf } from '../../core/ports/ports.ts';
 import { Producer, type ProducerPools } from '../../core/producer/producer.ts';
-import { type EncodedRecord, withOwnBytes } from '../../core/records/record.ts';
+import type { RecordHook } from '../../core/producer/record-hook.ts';
+import { type EncodedRecord, waitingFor } from '../../core/records/record.ts';
 import { checkOptionNames, type DeclaredQueue } from './declared-queue.ts';
 import { jobPartitionKey, jobRecord } from './job-record.ts';
 import { type QueuedJobPage, queuedJob } from './listed-jobs.ts';
@@ -23,6 +24,8 @@ const NOTED_IDS_MAX = 10_000;
 /** Objects that a queue shares with its client. */
 export interface QueueContext extends QueueParts {
   readonly pools: ProducerPools;
+  /** The hook of a plain producer, to which the queue adds its own steps. */
+  readonly hook: RecordHook;
   readonly schedules: SchedulesContext;
   readonly onClosed: () => void;
 }
@@ -43,17 +46,20 @@ export class Queue<Key = string, Value = unknown, ReadKey = Key, ReadValue = Val
 
   /** @internal Programs call `client.queue()`. */
   constructor(context: QueueContext, declared: DeclaredQueue<Key, ReadKey, Value, ReadValue>) {
-    const { source, registrations, pools } = context;
+    const { source, registrations, pools, hook: plain } = context;
     this.#context = context;
     this.#declared = declared;
     this.#presence = new QueuePresence(context, declared);
     const setUp = () => this.#presence.check();
     this.schedules = new QueueSchedules({ ...context.schedules, declared, registrations, setUp });
     this.#clock = jobTimeOf(source.ports).clock;
-    const asJob = (record: EncodedRecord): EncodedRecord => this.#asJob(record);
-    const jobKeyOf = (record: EncodedRecord) => jobPartitionKey({ rules: this.#presence }, record);
+    const hook: RecordHook = {
+      prepare: (topic, encoded, given, options) => this.#asJob(plain.prepare(topic, encoded, given, options)),
+      partitionKeyOf: (record) => jobPartitionKey({ rules: this.#presence }, record),
+      onUnconfirmedIds: (topic) => plain.onUnconfirmedIds(topic),
+    };
     const onClosed = (): void => this.#presence.close();
-    this.#producer = new Producer({ ...source, registrations, pools, isKafka: false, asJob, jobKeyOf, onClosed }, {});
+    this.#producer = new Producer({ ...source, registrations, pools, hook, onClosed }, {});
   }
 
   /**
@@ -180,15 +186,10 @@ export class Queue<Key = string, Value = unknown, ReadKey = Key, ReadValue = Val
    * in the producer's buffer, which bounds the memory and keeps the order.
    */
   #asJob(record: EncodedRecord): EncodedRecord {
-    const setUp = this.#presence.check();
-    const { data, partition, partitionKey, bytesMax, pending } = setUp === undefined ? record : withOwnBytes(record);
-    return {
-      data,
-      timestamp: this.#clock.wallMs(),
-      partition,
-      partitionKey,
-      bytesMax,
-      pending: setUp?.then((error) => error ?? pending ?? data) ?? pending,
-    };
+    const { data, hasCheckedId, partition, partitionKey, bytesMax, pending } = waitingFor(
+      record,
+      this.#presence.check(),
+    );
+    return { data, timestamp: this.#clock.wallMs(), hasCheckedId, partition, partitionKey, bytesMax, pending };
   }
 }

@@ -3,8 +3,8 @@ import type { Definition } from '@moldau/schedules';
 import { EVERY_MS_MAX, EVERY_MS_MIN, isMissedTicks, type Timing, tickAfter, timingProblem } from '@moldau/schedules';
 import { checkText } from '../../core/base/checks.ts';
 import { MoldauError } from '../../core/base/errors.ts';
-import { durationMs } from '../../core/records/delays.ts';
 import type { ScheduleOptions } from '../schedules/schedule-types.ts';
+import { durationMs } from '../sending/delays.ts';
 import { checkOptionNames } from './declared-queue.ts';
 
 type Options = ScheduleOptions<unknown, unknown>;

@@ -1,5 +1,5 @@
 import type { MissedTicks } from '@moldau/schedules';
-import type { DelayText } from '../../core/records/delays.ts';
+import type { DelayText } from '../../core/records/delay-options.ts';
 
 export type { JobSchedule, MissedTicks, ScheduleDescription, SkippedTicks } from '@moldau/schedules';
 

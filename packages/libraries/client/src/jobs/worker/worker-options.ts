@@ -11,9 +11,10 @@ import { checkObject, checkText } from '../../core/base/checks.ts';
 import { MoldauError } from '../../core/base/errors.ts';
 import { checkTopicName } from '../../core/base/topic-name.ts';
 import type { JobSignal } from '../../core/ports/ports.ts';
-import { type DelayText, durationMs } from '../../core/records/delays.ts';
+import type { DelayText } from '../../core/records/delay-options.ts';
 import type { Message } from '../../core/records/record.ts';
 import type { JobSchedule } from '../schedules/schedule-types.ts';
+import { durationMs } from '../sending/delays.ts';
 import { BULLMQ_ADVICE } from './bullmq-advice.ts';
 
 /** A record that a worker handles. */

@@ -66,10 +66,16 @@ async function coordinatedBy(client: Client, id: number, kind: 'group' | 'transa
   }
 }
 
+/** A worker over the Kafka protocol needs a topic without retention. */
+async function endRetention(client: Client): Promise<void> {
+  await client.admin().alterConfigs([{ type: 'topic', name: 't', setting: 'retention.ms', value: '-1' }]);
+}
+
 /** Starts programs that depend on the leader of `t`. Returns the times at which each has finished a step. */
 async function startPrograms(world: GroupWorld, protocol: Protocol, leader: number) {
   const [group, transactionalId] = await world.asAdmin(async (client) => {
     await client.admin().createTopics([{ name: 'transacted', partitions: 1, replicationFactor: 3 }]);
+    await endRetention(client);
     return [await coordinatedBy(client, leader, 'group'), await coordinatedBy(client, leader, 'transaction')] as const;
   });
   const steps: Record<string, number[]> = {};
@@ -275,6 +281,7 @@ describe.each(['gRPC', 'Kafka'] as const)('silent brokers over %s', (protocol) =
   test('consumers and a worker start although a refresh fails', async () => {
     const world = new GroupWorld(54);
     await world.open(1);
+    await world.asAdmin(endRetention);
     const served = new Set<string>();
     clientMachine(world.world, HOST, (_, ports) => {
       const client = new Client(ports, { bootstrap: BOOTSTRAP[protocol] });

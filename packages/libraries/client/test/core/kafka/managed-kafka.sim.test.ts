@@ -360,3 +360,23 @@ test('lists: a client that may not describe the topic of the groups asks again o
     expect(denials).toBe(2);
   });
 });
+
+test('delays: a cluster that does not confirm them gets no delayed job, and still the other records', () =>
+  behind({ versions: EVENT_HUBS }, async ({ client, topic }) => {
+    const producer = client.producer({ value: string() });
+    const copy = { value: 'copy', partition: 0, headers: { 'deliver-after': '1h' } };
+    const refusal = { code: 'UNSUPPORTED_VERSION', message: expect.stringContaining('would run the job at once') };
+    const [byOption, byHeader, plain] = await Promise.allSettled([
+      producer.send(topic, { value: 'later', partition: 0 }, { delay: '1h' }),
+      producer.send(topic, copy),
+      producer.send(topic, { value: 'now', partition: 0 }),
+    ]);
+    expect([byOption, byHeader, plain]).toMatchObject([
+      { reason: refusal },
+      { reason: refusal },
+      { value: { offset: 0n } },
+    ]);
+    expect(await client.producer({ value: string(), onBadDelay: 'send' }).send(topic, copy)).toMatchObject({
+      offset: 1n,
+    });
+  }));

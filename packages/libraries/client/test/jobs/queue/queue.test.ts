@@ -295,3 +295,13 @@ test('queue: an ordered queue warns of an id that runs twice because it came wit
   for (const key of 'bcde') await queue.send(key, { id: 'same', key });
   expect(events('queue.id_with_other_key')[0]).toMatchObject({ id: 'same' });
 });
+
+test('queue: a delayed job that is sent over kafka:// keeps its delay and its place, without a warning', async () => {
+  const declared = defineQueue('reminders', { value: string() });
+  await connect().ensureQueue(declared);
+  const producer = connect('Kafka').producer();
+  const sent = [{ at: cluster.clock.now() + 3_600_000 }, {}].map((options) => producer.send(declared.topic, { value: 'v' }, options));
+  expect(await Promise.all(sent)).toMatchObject([{ offset: 0n }, { offset: 1n }]);
+  expect(await connect().queue(declared).counts()).toMatchObject({ delayed: 1, waiting: 1 });
+  expect(logged).toEqual([]);
+});

@@ -38,8 +38,12 @@ class Program {
     this.client = new Client({ ...ports, logger: warningsInto(this.warnings) }, { bootstrap });
   }
 
-  async createTopic(partitions = 3): Promise<void> {
-    await this.other.admin().createTopics([{ name: this.topic, partitions, replicationFactor: 3 }]);
+  /** The default has no retention, as a worker over the Kafka protocol needs it. */
+  async createTopic(
+    partitions = 3,
+    configs: Readonly<Record<string, string>> = { 'retention.ms': '-1' },
+  ): Promise<void> {
+    await this.other.admin().createTopics([{ name: this.topic, partitions, replicationFactor: 3, configs }]);
   }
 
   work(options: Partial<WorkerOptions<Uint8Array, string>> = {}): Worker<Uint8Array, string> {
@@ -248,6 +252,28 @@ test.each(WAYS)('dead letters over %s: a worker keeps the topic that its group h
     expect(configs?.entries).toContainEqual(expect.objectContaining({ name: 'retention.ms', value: '-1' }));
   }, way),
 );
+
+test('refusal over Kafka: retention would delete jobs that wait, unless the queue is declared', () =>
+  run(async (program) => {
+    const { topic, other } = program;
+    await program.createTopic(1, { 'retention.bytes': '1000000' });
+    await expect(program.work().ready).rejects.toThrow(
+      `"moldau topic config set ${topic} retention.ms=-1 retention.bytes=-1", or give the worker the gRPC addresses`,
+    );
+    expect(await other.admin().listTopics()).not.toContain(`dlq.${topic}`);
+    await new Program(topic, 'gRPC', other, program.ports).work().ready;
+    await program.work().ready;
+  }, 'Kafka'));
+
+test('refusal over Kafka: a running worker fails when its topic is created again with retention', () =>
+  run(async (program) => {
+    await program.createTopic();
+    const worker = program.work();
+    await worker.ready;
+    await program.other.admin().deleteTopics([program.topic]);
+    await program.createTopic(3, {});
+    await expect(worker.closed).rejects.toThrow('retention.ms=-1"');
+  }, 'Kafka'));
 
 test.each(WAYS)('refusal over %s: a compacted topic gets no queue and no dead-letter topic', (way) =>
   run(async (program) => {

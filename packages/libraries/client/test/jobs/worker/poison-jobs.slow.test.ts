@@ -14,7 +14,9 @@ beforeAll(() => world.open(1));
 /** Creates a topic, and a group of the same name. */
 async function createQueue(topic: string, limit: number): Promise<void> {
   await world.asAdmin(async (client) => {
-    await client.admin().createTopics([{ name: topic, partitions: PARTITIONS, replicationFactor: 3 }]);
+    await client
+      .admin()
+      .createTopics([{ name: topic, partitions: PARTITIONS, replicationFactor: 3, configs: { 'retention.ms': '-1' } }]);
     const configs = Object.entries({
       'share.auto.offset.reset': 'earliest',
       'share.delivery.count.limit': `${limit}`,

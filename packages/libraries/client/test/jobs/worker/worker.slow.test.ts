@@ -17,7 +17,9 @@ beforeAll(() => world.open(1));
 async function newJobs(topic: string, configs: Readonly<Record<string, string>> = {}): Promise<void> {
   await world.asAdmin(async (client) => {
     const admin = client.admin();
-    await admin.createTopics([{ name: topic, partitions: PARTITIONS, replicationFactor: 3 }]);
+    await admin.createTopics([
+      { name: topic, partitions: PARTITIONS, replicationFactor: 3, configs: { 'retention.ms': '-1' } },
+    ]);
     const settings = Object.entries({ 'share.auto.offset.reset': 'earliest', ...configs });
     await admin.alterConfigs(settings.map(([setting, value]) => ({ type: 'group', name: topic, setting, value })));
   });

@@ -1,12 +1,14 @@
 import type { UnaryMethod } from '@moldau/base';
 import {
+  describeCluster,
   describeShareGroupOffsets,
   type RequestInput,
   type ResponseOf,
   shareGroupHeartbeat,
 } from '@moldau/kafka-protocol';
 import { json } from '../../records/codec.ts';
-import { type KafkaCall, kafkaCall } from './kafka-call.ts';
+import { unlessMissing } from '../connection/missing-requests.ts';
+import { type KafkaCall, kafkaCall, throwRejectionOf } from './kafka-call.ts';
 
 export type ShareHeartbeatResponse = ResponseOf<typeof shareGroupHeartbeat>;
 
@@ -29,7 +31,21 @@ export const SHARE_OFFSETS: UnaryMethod<
   response: json(),
 };
 
+/** Whether the cluster delays jobs. Only Moldau answers the question, which is a tagged field of DescribeCluster. */
+export const HAS_DELAYS: UnaryMethod<undefined, boolean> = {
+  kind: 'unary',
+  path: describeCluster.name,
+  request: json(),
+  response: json(),
+};
+
 export const SHARE_CALLS: readonly KafkaCall[] = [
   kafkaCall(SHARE_HEARTBEAT, (request, context) => context.ask(shareGroupHeartbeat, () => request)),
   kafkaCall(SHARE_OFFSETS, (request, context) => context.ask(describeShareGroupOffsets, () => request)),
+  kafkaCall(HAS_DELAYS, async (_, context) => {
+    const request = { includeClusterAuthorizedOperations: false, asksForDelays: true };
+    const response = await unlessMissing(context.ask(describeCluster, () => request));
+    if (response !== undefined) throwRejectionOf(describeCluster, response);
+    return response?.hasDelays ?? false;
+  }),
 ];

@@ -10,7 +10,7 @@ export function unconfirmedIdReason({ isKafka, acks }: { readonly isKafka: boole
   if (isKafka)
     return `with kafka:// no broker tells of duplicates, and Apache Kafka ignores the header ${JOB_ID}: use the gRPC address of Moldau`;
   if (acks === 0) return "with acks: 0 no broker tells of duplicates: use acks: 'all'";
-  return `the broker has not confirmed a check of the header ${JOB_ID}, so duplicates may run: the topic needs queue.groups, which client.queue() sets, and brokers of version 0.2 or later`;
+  return `the broker has not confirmed a check of the header ${JOB_ID}, so duplicates may run: the topic needs queue.groups, which client.queue() sets`;
 }
 
 function isId({ name }: RecordHeader): boolean {

@@ -1,19 +1,8 @@
 import { kindOf, parseDurationMs, quoted, unixMsProblem, utf8DecodeLossy, utf8Encode } from '@moldau/base';
 import { DELIVER_AFTER, DELIVER_AT, parseDeliverAfter, parseDeliverAt, type RecordHeader } from '@moldau/records';
-import { MoldauError } from '../base/errors.ts';
-
-type DelayPart = `${number}${'ms' | 's' | 'm' | 'h' | 'd'}`;
-
-/** A duration such as `500ms`, `30s`, `15m`, `1.5h`, `1h30m` or `2d`. */
-export type DelayText = DelayPart | `${DelayPart}${DelayPart}`;
-
-/** When workers get a record; give at most one. Consumers get it at once, and so do workers on Apache Kafka. */
-export interface DelayOptions {
-  /** Time from now, in ms or as text; at most 30 years. */
-  readonly delay?: number | DelayText | undefined;
-  /** A `Date`, Unix time in ms, or ISO 8601 with a zone. A time in the past means at once. */
-  readonly at?: { getTime(): number } | number | string | undefined;
-}
+import { MoldauError } from '../../core/base/errors.ts';
+import type { DelayOptions } from '../../core/records/delay-options.ts';
+import { type EncodedRecord, withHeaders } from '../../core/records/record.ts';
 
 /** Thirty years. A higher number is a time, not a duration. */
 const DELAY_MS_MAX = 30 * 365 * 86_400_000;
@@ -44,6 +33,11 @@ export function delayHeader(
   if (delay === undefined) return undefined;
   const delayMs = delayMsOf(topic, delay);
   return nowMs === undefined ? header(DELIVER_AFTER, `${delayMs}ms`) : header(DELIVER_AT, `${nowMs + delayMs}`);
+}
+
+/** Returns the record with this delay in place of one that it had, as when the headers of a job are sent again. */
+export function withDelay(topic: string, record: EncodedRecord, delay: RecordHeader): EncodedRecord {
+  return withHeaders(topic, record, [...record.data.headers.filter((each) => !isDelayHeader(each)), delay]);
 }
 
 /** @throws MoldauError BAD_RECORD for a delay that brokers cannot read, or would misread */

@@ -1,7 +1,7 @@
 import { utf8Decode, utf8Encode } from '@moldau/base';
 import { expect, test } from 'vitest';
-import { delayHeader } from '../../../src/core/records/delays.ts';
 import { createClient, type DelayOptions, defineTopic, string } from '../../../src/index.ts';
+import { delayHeader } from '../../../src/jobs/sending/delays.ts';
 import { warningsInto } from '../../support/outcomes.ts';
 
 // biome-ignore lint/style/noRestrictedGlobals: it reads no clock
@@ -50,16 +50,13 @@ test('delays: a header is checked in every form, and null is no delay', async ()
   await client.close({ drain: false });
 });
 
-test('delays: a producer warns once where a delay may have no effect', async () => {
+test('delays: a producer warns once of a delay that is a field of the record', async () => {
   const warnings: string[] = [];
-  const client = createClient({ bootstrap: ['kafka://127.0.0.1:1'], logger: warningsInto(warnings) });
+  const client = createClient({ bootstrap: ['127.0.0.1:1'], logger: warningsInto(warnings) });
   const producer = client.producer();
   const misplaced = { value: null, delay: '1h' };
   for (let count = 0; count < 2; count++) producer.enqueue('t', misplaced, { delay: '1h' });
-  expect(warnings).toEqual([
-    expect.stringContaining('send(topic, record, { delay })'),
-    expect.stringContaining('Apache Kafka'),
-  ]);
+  expect(warnings).toEqual([expect.stringContaining('send(topic, record, { delay })')]);
   await client.close({ drain: false });
 });
 
