@@ -114,7 +114,8 @@ export class Compaction {
       new OffsetMap(KeyDigest.random(this.#ports.random), { bytesMax: this.#host.mapBytesMax, keysMax });
     const map = newMap(end - dirtyStart);
     const known = { map, mapEnd: await this.#fill(map), guard: new TombstoneGuard(dirtyStart, newMap) };
-    if (this.#plan.unfinished === undefined) this.#supersedingEnd = Math.max(this.#supersedingEnd, known.mapEnd);
+    const isByKey = this.#plan.unfinished === undefined && this.#plan.trimsBelow === undefined;
+    if (isByKey) this.#supersedingEnd = Math.max(this.#supersedingEnd, known.mapEnd);
     const first = await this.#pass(known);
     if (first === undefined || !known.guard.isCollecting) return first;
     known.guard.beginSecondPass();
@@ -241,7 +242,8 @@ export class Compaction {
   }
 
   #cleaned(batch: Uint8Array, header: BatchHeader, rules: KeepRules): Promise<Uint8Array | undefined> {
-    const { unfinished } = this.#plan;
+    const { unfinished, trimsBelow } = this.#plan;
+    if (trimsBelow !== undefined) return Promise.resolve(batchEndOffset(header) > trimsBelow ? batch : undefined);
     if (unfinished === undefined) return cleanedBatch(this.#ports, batch, header, rules);
     return thinnedBatch(this.#ports, { batch, header }, rules, unfinished);
   }

@@ -41,6 +41,8 @@ export interface CompactionPlan {
   readonly tombstoneMs: number;
   /** Set for a log with declared queues. The compaction then keeps exactly these records, whatever their keys. */
   readonly unfinished?: UnfinishedRecords;
+  /** Set for a trim, which removes only the batches that end at or below this offset. */
+  readonly trimsBelow?: Offset;
 }
 
 /**

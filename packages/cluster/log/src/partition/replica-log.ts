@@ -20,6 +20,7 @@ import {
 } from '@moldau/records';
 import type { CompactionTarget } from '../compaction/compaction-target.ts';
 import { type CompactionPlan, closingMs, compactionPlan } from '../compaction/plan.ts';
+import { type AwaitedTrim, awaitedTrim, trimPlan } from './trim.ts';
 import type { RangeCount, UnfinishedRecords } from '../compaction/unfinished-records.ts';
 import { type EpochEntry, EpochHistory } from '../epoch-history.ts';
 import { changesFiles, type LogNumber, type PartitionFrame, type ReplicaName } from '../journal/partition-frames.ts';
@@ -108,6 +109,9 @@ export class ReplicaLog implements PartitionLog, HostedLog, WrittenLog, CheckedL
   #bounds: LogBounds | undefined;
   /** Undefined unless the topic has declared queues. */
   #hold: QueueHold | undefined;
+  #trim: AwaitedTrim | undefined;
+  /** The start offset at the last trim of this run. Its batch may begin below it, and needs no further trim. */
+  #trimmedStart: Offset = 0;
   #compactedEnd: Offset;
   #compactedMs: number | undefined;
   #compactableEnd: Offset | undefined;
@@ -630,6 +634,7 @@ export class ReplicaLog implements PartitionLog, HostedLog, WrittenLog, CheckedL
     this.advanceStartOffset(this.retainedFrom(this.#config, this.#deletableEnd));
     // Nobody can read deleted records. They would stay in memory until newer ones need the room.
     this.writer.dropFromMemory(Math.min(this.#at.start, this.#at.written));
+    this.#trim = this.#awaitedTrim(nowMs);
     const { producerCount } = this;
     this.#producers.expire(nowMs, this.#host.producerExpiryMs);
     if (isClamped || this.producerCount < producerCount) this.#host.changed(this);
@@ -638,6 +643,22 @@ export class ReplicaLog implements PartitionLog, HostedLog, WrittenLog, CheckedL
     // Write the batches from the shared file to a segment when their time there is over. Do so too if they seem to have
     // entered it in the future, because the clock has gone back: they would otherwise stay for too long.
     if (sinceMs > nowMs || this.writer.sharedUntilMs(nowMs) <= nowMs) this.#host.sharedTooLong(this);
+  }
+
+  #awaitedTrim(nowMs: number): AwaitedTrim | undefined {
+    if (!this.#mayTrim || this.#at.start === this.#trimmedStart) return undefined;
+    const log = { segments: this.#segments.segments, startOffset: this.#at.start };
+    return awaitedTrim(log, this.#config, { before: this.#trim, nowMs });
+  }
+
+  /** Whether nothing else replaces the segments of this log: no compaction, no thinning and no refill from the bucket. */
+  get #mayTrim(): boolean {
+    const { compaction, queues, isTiered } = this.#config;
+    return compaction === undefined && queues === undefined && !isTiered && this.bounds === undefined;
+  }
+
+  get #isTrimDue(): boolean {
+    return this.#trim !== undefined && this.#trim.dueMs <= this.ageNowMs && this.#mayTrim;
   }
 
   isIn(host: LogHost): boolean {
@@ -692,7 +713,8 @@ export class ReplicaLog implements PartitionLog, HostedLog, WrittenLog, CheckedL
     const { segments } = this.#segments;
     const isHeld = (segments[1]?.baseOffset ?? this.#at.written) > this.#deletableEnd;
     const closesMs = this.#closingMs > this.ageNowMs ? this.#closingMs : Infinity;
-    return Math.min(isHeld ? Infinity : expiryMs(segments, this.#config), producersMs, sharedMs, closesMs);
+    const trimsMs = this.#trim === undefined || this.#isTrimDue ? Infinity : this.#trim.dueMs;
+    return Math.min(isHeld ? Infinity : expiryMs(segments, this.#config), producersMs, sharedMs, closesMs, trimsMs);
   }
 
   get isSharing(): boolean {
@@ -705,7 +727,8 @@ export class ReplicaLog implements PartitionLog, HostedLog, WrittenLog, CheckedL
 
   get hasUncompactedSegments(): boolean {
     if (this.#hold !== undefined) return !this.#isClosed && this.segmentCount > 1;
-    if (this.#config.compaction === undefined || this.#isClosed) return false;
+    if (this.#isClosed) return false;
+    if (this.#config.compaction === undefined) return this.#isTrimDue;
     return (this.#segments.segments.at(-1)?.baseOffset ?? 0) > this.#dirtyStart || this.#closingMs <= this.ageNowMs;
   }
 
@@ -737,6 +760,7 @@ export class ReplicaLog implements PartitionLog, HostedLog, WrittenLog, CheckedL
     const writtenEnd = captured === written ? written : undefined;
     const compacted = { compactedEnd: this.#compactedEnd, compactedMs: this.#compactedMs };
     const log = { segments, startOffset, stableEnd, writtenEnd, ...compacted };
+    if (this.#isTrimDue) return trimPlan(log);
     return compaction && compactionPlan(log, compaction, this.#host.ageClock.now());
   }
 
@@ -748,6 +772,7 @@ export class ReplicaLog implements PartitionLog, HostedLog, WrittenLog, CheckedL
     const cleanableEnd = bound();
     const hold = this.#hold;
     const unfinished = hold?.unfinished;
+    const trimmedStart = this.#isTrimDue ? this.#at.start : undefined;
     return {
       cleanableEnd: Math.min(cleanableEnd, this.#tombstonesNeededFrom?.() ?? Infinity),
       highWatermark: this.#at.highWatermark,
@@ -781,9 +806,10 @@ export class ReplicaLog implements PartitionLog, HostedLog, WrittenLog, CheckedL
           }),
         }),
       compactedTo: (endOffset) => {
-        if (endOffset === end) this.#compactedMs = this.ageNowMs;
-        // A thinning has not looked at keys. A later compaction must do that.
-        if (hold === undefined) this.#compactedEnd = endOffset;
+        if (endOffset === end && trimmedStart === undefined) this.#compactedMs = this.ageNowMs;
+        // A trim and a thinning have not looked at keys. A later compaction must do that.
+        if (trimmedStart !== undefined) [this.#trimmedStart, this.#trim] = [trimmedStart, undefined];
+        else if (hold === undefined) this.#compactedEnd = endOffset;
         else hold.thinned = { end: endOffset, count: unfinished?.count({ first: 0, end: endOffset }) ?? 0 };
         this.writer.markFilesBehind();
       },

@@ -6,6 +6,7 @@ import {
   type LogDirectory,
   type PartitionLog,
 } from '../../src/index.ts';
+import { NO_LINEAGE } from '../../src/lineage.ts';
 import { NO_PRODUCERS } from '../../src/partition/producer-state.ts';
 import { hosted } from '../../src/partition/replica-log.ts';
 import { LogWorld, SMALL_LOG, TOPIC } from '../log-world.ts';
@@ -226,5 +227,59 @@ describe('the compaction of last segments', () => {
       seen.add(pairs.length - found.endOffset);
     }
     expect([...seen].sort()).toEqual([-1, 0]);
+  });
+});
+
+describe('a record below the log start', () => {
+  const KEPT: LogConfig = { ...LOG_CONFIG_DEFAULT, retentionMs: -1 };
+
+  test.each([
+    ['the shared file', 0],
+    ['a segment', 100_000],
+  ])('leaves all files within eight days, though a later one stays beside it in %s', async (name, otherBytes) => {
+    const [world, directory, log] = await opened(name, KEPT);
+    const other = 'x'.repeat(otherBytes);
+    write(log, 'ann', SECRET);
+    write(log, 'bob', other);
+    write(log, 'bob', null);
+    await world.pass(HOUR_MS);
+    log.advanceStartOffset(1);
+    await passDays(world, directory, 8);
+    expect(filesWith(world, SECRET)).toEqual([]);
+    expect([log.cleanOffset, log.lineage]).toEqual([0, NO_LINEAGE]);
+    write(log, 'eve', '1');
+    await world.pass(60_000);
+    world.crash();
+    const [, again] = await reopen(world, KEPT);
+    expect(await pairsOf(world, again)).toEqual([`1 bob=${other}`, '2 bob=null', '3 eve=1']);
+  });
+
+  test('is trimmed once if the log starts within a batch, and the quiet log is then left alone', async () => {
+    const [world, directory, log] = await opened('within', KEPT);
+    write(log, 'ann', SECRET);
+    put(
+      log,
+      [
+        ['bob', '1'],
+        ['eve', '2'],
+      ],
+      {},
+      log.ageNowMs,
+    );
+    await world.pass(HOUR_MS);
+    log.advanceStartOffset(2);
+    await passDays(world, directory, 20);
+    expect([filesWith(world, SECRET), metric(directory, 'moldau_log_compactions_total')]).toEqual([[], 1]);
+    expect([hosted(log).hasUncompactedSegments, hosted(log).retentionDueMs]).toEqual([false, Infinity]);
+  });
+
+  test('is left to a retention that deletes its segment within a week', async () => {
+    const [world, directory, log] = await opened('expiring', { ...KEPT, retentionMs: 7 * DAY_MS });
+    write(log, 'ann', SECRET);
+    write(log, 'bob', 'x'.repeat(100_000));
+    await world.pass(HOUR_MS);
+    log.advanceStartOffset(1);
+    await passDays(world, directory, 8);
+    expect([filesWith(world, SECRET), metric(directory, 'moldau_log_compactions_total')]).toEqual([[], 0]);
   });
 });
