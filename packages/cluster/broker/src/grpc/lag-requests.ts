@@ -36,6 +36,7 @@ export function lagHandlers({ requests: context, authorizer }: Services, timers:
         offsets: led.map((partition) => partition?.highWatermark ?? -1),
         starts: led.map((partition) => partition?.history.startOffset ?? -1),
         expiringEnds: led.map((partition) => (partition === undefined ? -1 : expiringEnd(partition))),
+        thinnedEnds: led.map((partition) => (partition === undefined ? 0 : thinnedEnd(partition))),
       });
     }),
     unaryHandler(LagService.findRecordTimes, async ({ positions }) => ({
@@ -61,6 +62,10 @@ function expiringEnd({ log, config }: LedPartition): Offset {
     retentionBytes: share(config.retentionBytes),
   });
   return end > log.startOffset ? end : -1;
+}
+
+function thinnedEnd({ history: { purge } }: LedPartition): Offset {
+  return purge.isThinned ? purge.lossOffset : 0;
 }
 
 type Access = ReturnType<Services['authorizer']['admit']>;

@@ -20,7 +20,6 @@ import {
 } from '@moldau/records';
 import type { CompactionTarget } from '../compaction/compaction-target.ts';
 import { type CompactionPlan, closingMs, compactionPlan } from '../compaction/plan.ts';
-import { type AwaitedTrim, awaitedTrim, trimPlan } from './trim.ts';
 import type { RangeCount, UnfinishedRecords } from '../compaction/unfinished-records.ts';
 import { type EpochEntry, EpochHistory } from '../epoch-history.ts';
 import { changesFiles, type LogNumber, type PartitionFrame, type ReplicaName } from '../journal/partition-frames.ts';
@@ -73,6 +72,7 @@ import {
 } from './segment-reads.ts';
 import { type ReadLimits, Tail } from './tail.ts';
 import type { FoundByTimestamp } from './timestamps.ts';
+import { type AwaitedTrim, awaitedTrim, trimPlan } from './trim.ts';
 
 const JUST_APPENDED: AppendAges = { ageMsMin: 0, ageMsMax: 0 };
 const KEEP_ALL: LogBounds = { evictableEnd: 0, cleanableEnd: 0 };

@@ -4,10 +4,10 @@
  * The batches from the start on are copied as they are, so replicas need not agree on trims.
  */
 import { DAY_MS, type Offset } from '@moldau/base';
-import type { LogConfig } from '../log-config.ts';
-import { expiryMs } from './retention.ts';
-import type { Segment } from '../segment/segment.ts';
 import type { CompactibleLog, CompactionPlan } from '../compaction/plan.ts';
+import type { LogConfig } from '../log-config.ts';
+import type { Segment } from '../segment/segment.ts';
+import { expiryMs } from './retention.ts';
 
 /** Time for which a trim waits. A log whose start moves all the time thus copies at most one segment a day. */
 const WAIT_MS = DAY_MS;

@@ -149,7 +149,7 @@ export class GroupLag {
     const nowMs = this.#ports.clock.nowMs();
     const untimed: TimedPosition[] = [];
     for (const [index, { state, byOffset }] of partitions.entries()) {
-      const { start = -1, expiringEnd = -1, end = -1 } = bounds[index] ?? {};
+      const { start = -1, expiringEnd = -1, thinnedEnd, end = -1 } = bounds[index] ?? {};
       if (end < 0) continue;
       const last = this.#last.get(state.topicId)?.get(state.partition)?.byOffset;
       for (const position of byOffset.values()) {
@@ -157,6 +157,7 @@ export class GroupLag {
         position.lag = Math.max(0, end - position.offset);
         position.start = start < 0 ? undefined : start;
         position.expiringEnd = expiringEnd < 0 ? undefined : expiringEnd;
+        position.thinnedEnd = thinnedEnd;
         if (position.lag === 0) position.timestampMs = NO_RECORD;
         else if (before !== undefined && isStillTrue(before, position.lag, nowMs)) {
           position.timestampMs = before.timestampMs;
@@ -205,6 +206,7 @@ function addGroupPositions(
         timestampMs: TIME_UNKNOWN,
         start: undefined,
         expiringEnd: undefined,
+        thinnedEnd: undefined,
         groupCount: 0,
         foundMs: undefined,
       };

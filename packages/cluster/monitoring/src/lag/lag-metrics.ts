@@ -15,6 +15,8 @@ export interface Position {
   start?: Offset | undefined;
   /** Retention will soon delete the records below this offset. Undefined if the leader knows of none. */
   expiringEnd?: Offset | undefined;
+  /** In the topic of a queue: retention has deleted all records below this offset, except unfinished jobs. */
+  thinnedEnd?: Offset | undefined;
 }
 
 /** A group with its committed offsets by topic. */

@@ -12,6 +12,8 @@ interface LogBounds {
   readonly start: Offset;
   /** Retention will soon delete the records below this offset. */
   readonly expiringEnd: Offset;
+  /** Retention has deleted the finished jobs below this offset. */
+  readonly thinnedEnd?: Offset | undefined;
   /** The high watermark. */
   readonly end: Offset;
 }
@@ -40,6 +42,7 @@ export class LeaderQueries {
         return found.offsets.map((end, at) => ({
           start: found.starts[at] ?? -1,
           expiringEnd: found.expiringEnds[at] ?? -1,
+          thinnedEnd: found.thinnedEnds[at],
           end,
         }));
       } catch (error) {

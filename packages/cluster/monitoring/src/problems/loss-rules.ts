@@ -4,6 +4,9 @@
  *
  * Kafka's clients reset a lost position and commit again within seconds, which removes the evidence. So a loss is
  * remembered, and a jump over the log start counts as one if the group was at risk at the previous check.
+ *
+ * The topic of a queue keeps its start at the oldest unfinished job, and retention leaves holes behind that. For a group
+ * that was already reading when they came, the end of the holes takes the place of the log start.
  */
 import { counted, type Offset, shortened } from '@moldau/base';
 import { NORMAL_WAIT_MS, problemOf } from '@moldau/metadata';
@@ -21,6 +24,10 @@ interface Place {
   readonly unread: Offset;
   /** Offsets from there to the log start. */
   readonly lost: number;
+  /** The end of the holes that the log had when the group began to read it. They are no loss. */
+  readonly earlierHolesEnd: Offset;
+  /** The offset from which the group can go on, if its loss ends at holes and not at the log start. */
+  readonly holesEnd: Offset | undefined;
   readonly isAtRisk: boolean;
 }
 
@@ -49,12 +56,15 @@ export class LossRules {
     const before = this.#places;
     this.#places = new Map();
     for (const position of facts.topics.get(topic) ?? []) {
-      const { partition, offset, start, isAssumed } = position;
+      const { partition, offset, start: logStart, thinnedEnd = 0, isAssumed } = position;
       const known = before.get(partition);
-      if (start === undefined || isAssumed === true) {
+      if (logStart === undefined || isAssumed === true) {
         if (known !== undefined) this.#places.set(partition, known);
         continue;
       }
+      const earlierHolesEnd = holesAtBeginning(facts, topic, position, known);
+      const holesEnd = thinnedEnd > Math.max(earlierHolesEnd, logStart) ? thinnedEnd : undefined;
+      const start = holesEnd ?? logStart;
       const hasJumped = known !== undefined && known.unread < start && offset >= start;
       if (hasJumped && (known.lost > 0 || known.isAtRisk) && !isSetByHand) {
         const { count = 0, partitions = [] } = this.#skipped ?? {};
@@ -63,12 +73,26 @@ export class LossRules {
       }
       const unread = firstUnread(position, start, known);
       const isAtRisk = isExpiring(facts, topic, position, { unread, verdict: verdicts.get(partition) });
-      this.#places.set(partition, { offset, unread, lost: Math.max(0, start - unread), isAtRisk });
+      this.#places.set(partition, {
+        offset,
+        unread,
+        lost: Math.max(0, start - unread),
+        earlierHolesEnd,
+        holesEnd,
+        isAtRisk,
+      });
     }
     const problem = this.#problem(facts, topic);
     if (problem?.kind !== this.#found?.kind)
       this.#found = problem && { kind: problem.kind, sinceMs: Math.round(facts.wallMs) };
     return problem === undefined ? [] : [{ ...problem, sinceMs: this.#found?.sinceMs }];
+  }
+
+  /** Returns the options of a seek past the loss. A seek past holes takes one partition, and the next check names another. */
+  #wayOn(topic: string): string {
+    for (const [partition, { lost, holesEnd }] of this.#places)
+      if (lost > 0 && holesEnd !== undefined) return `--topics ${topic}:${partition} --to ${holesEnd}`;
+    return '--shift-by 0 --nearest';
   }
 
   #problem({ groupId, activity }: GroupFacts, topic: string): ClusterProblem | undefined {
@@ -83,7 +107,7 @@ export class LossRules {
     const count = lost + (this.#skipped?.count ?? 0);
     const unused = activity.members.length === 0 ? '; if it is no longer used, run `moldau group delete GROUP`' : '';
     if (count > 0) {
-      const goOn = lost > 0 ? ', and let the group go on with `moldau group seek GROUP --shift-by 0 --nearest`' : '';
+      const goOn = lost > 0 ? `, and let the group go on with \`moldau group seek GROUP ${this.#wayOn(topic)}\`` : '';
       return problemOf('group-lost-records', {
         ...about([...where((place) => place.lost > 0), ...(this.#skipped?.partitions ?? [])]),
         // The count is of offsets, which include markers of transactions and aborted records.
@@ -102,6 +126,19 @@ export class LossRules {
       nextStep: `raise retention.ms or retention.bytes with \`moldau topic config set\` until the group has caught up${unused}`,
     });
   }
+}
+
+/** Returns {@link Place.earlierHolesEnd}. A group begins anew when its offset goes back. */
+function holesAtBeginning(
+  { activity, retentionMs }: GroupFacts,
+  topic: string,
+  { partition, offset, thinnedEnd = 0 }: WatchedPosition,
+  known: Place | undefined,
+): Offset {
+  if (known !== undefined) return offset < known.offset ? thinnedEnd : known.earlierHolesEnd;
+  // A new coordinator has not seen the holes come. It counts them if the group has rested for the whole retention.
+  const hasRested = retentionMs(topic) >= 0 && activity.commitAgeMs(topic, partition) >= retentionMs(topic);
+  return hasRested ? 0 : thinnedEnd;
 }
 
 function firstUnread(

@@ -215,7 +215,7 @@ test('lag: a leader knows nothing of partitions that it does not lead, and rejec
   expect(await times(1)).toEqual({ timestamps: [-1] });
   await expect(times(1_001)).rejects.toThrow('at most 1000');
   const ends = world.channel(1).call(LagService.listHighWatermarks, { partitions: [position] }, LIMITS);
-  expect(await world.settle(ends)).toEqual({ offsets: [-1], starts: [-1], expiringEnds: [-1] });
+  expect(await world.settle(ends)).toEqual({ offsets: [-1], starts: [-1], expiringEnds: [-1], thinnedEnds: [0] });
 });
 
 test('disk metrics: an idle broker notices a changed disk at the next scrape', async () => {

@@ -23,6 +23,7 @@ interface Moment extends Partial<Omit<GroupFacts, 'activity'>>, Partial<GroupAct
   readonly timestampMs?: number;
   readonly start?: number;
   readonly expiringEnd?: number;
+  readonly thinnedEnd?: number;
   readonly isAssumed?: boolean;
   readonly backlog?: CountedBacklog;
 }
@@ -45,6 +46,7 @@ function watch(story: Story, seconds: number) {
         isAssumed,
         start: given.start,
         expiringEnd: given.expiringEnd,
+        thinnedEnd: given.thinnedEnd,
         backlog: given.backlog,
       },
       { partition: 1, offset: second, lag: 0, timestampMs: NO_RECORD },
@@ -224,6 +226,19 @@ test.each<[string, Story, string[]]>([
   ],
   ['an operator who accepts the loss', (at) => ({ offset: at < 20 ? 3 : 10, end: 19, start: 10, ...idleFor(16) }), []],
   ['a group that deletes what it has read', (at) => ({ offset: at, end: at + 5, start: at, expiringEnd: at }), []],
+  [
+    'holes that come before a group',
+    (at) => ({ offset: 3, end: 19, start: 0, thinnedEnd: at < 20 ? 0 : 10 }),
+    [LOST_7],
+  ],
+  ['holes that a new coordinator finds', () => ({ ...TIERED, thinnedEnd: 10, ...idleFor(16) }), [LOST_7]],
+  ['holes that are older than the group', () => ({ offset: 3, end: 19, start: 0, thinnedEnd: 10 }), []],
+  ['a replay of holes', (at) => ({ offset: at < 30 ? 19 : 3, end: 19, start: 0, thinnedEnd: at < 20 ? 0 : 10 }), []],
+  [
+    'consumers that pass over holes',
+    (at) => ({ offset: at < 30 ? 3 : 19, end: 19, start: 0, thinnedEnd: at < 20 ? 0 : 10 }),
+    [LOST_7],
+  ],
   ['a deleted marker', (at) => ({ offset: 3, end: 4, start: at < 20 ? 0 : 4, timestampMs: NO_RECORD }), []],
   [
     'one offset that was deleted before the first check',

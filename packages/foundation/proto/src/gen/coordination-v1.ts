@@ -501,9 +501,11 @@ export interface ListHighWatermarksResponse {
   readonly starts: readonly number[];
   /** Retention will soon delete the records below these offsets. -1: the leader's segments show no such records. */
   readonly expiringEnds: readonly number[];
+  /** Below these offsets retention has deleted the finished jobs of queues, between those that wait. 0: nowhere. */
+  readonly thinnedEnds: readonly number[];
 }
 export const ListHighWatermarksResponse: MessageCodec<ListHighWatermarksResponse> = messageCodec<ListHighWatermarksResponse>({
-  empty: () => ({ offsets: [], starts: [], expiringEnds: [] }),
+  empty: () => ({ offsets: [], starts: [], expiringEnds: [], thinnedEnds: [] }),
   write(w, m) {
     if (m.offsets.length > 0) {
       w.uint32(10).fork();
@@ -520,11 +522,17 @@ export const ListHighWatermarksResponse: MessageCodec<ListHighWatermarksResponse
       for (const item of m.expiringEnds) int64Write(w, item);
       w.ldelim();
     }
+    if (m.thinnedEnds.length > 0) {
+      w.uint32(34).fork();
+      for (const item of m.thinnedEnds) int64Write(w, item);
+      w.ldelim();
+    }
   },
   read(r, end) {
     const offsets: number[] = [];
     const starts: number[] = [];
     const expiringEnds: number[] = [];
+    const thinnedEnds: number[] = [];
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -546,11 +554,17 @@ export const ListHighWatermarksResponse: MessageCodec<ListHighWatermarksResponse
         case 26:
           for (const until = lengthDelimitedEnd(r); r.pos < until; ) expiringEnds.push(int64Read(r));
           break;
+        case 32:
+          thinnedEnds.push(int64Read(r));
+          break;
+        case 34:
+          for (const until = lengthDelimitedEnd(r); r.pos < until; ) thinnedEnds.push(int64Read(r));
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { offsets, starts, expiringEnds };
+    return { offsets, starts, expiringEnds, thinnedEnds };
   },
 });
 

@@ -300,7 +300,9 @@ test('queue: a delayed job that is sent over kafka:// keeps its delay and its pl
   const declared = defineQueue('reminders', { value: string() });
   await connect().ensureQueue(declared);
   const producer = connect('Kafka').producer();
-  const sent = [{ at: cluster.clock.now() + 3_600_000 }, {}].map((options) => producer.send(declared.topic, { value: 'v' }, options));
+  const sent = [{ at: cluster.clock.now() + 3_600_000 }, {}].map((options) =>
+    producer.send(declared.topic, { value: 'v' }, options),
+  );
   expect(await Promise.all(sent)).toMatchObject([{ offset: 0n }, { offset: 1n }]);
   expect(await connect().queue(declared).counts()).toMatchObject({ delayed: 1, waiting: 1 });
   expect(logged).toEqual([]);
