@@ -1,12 +1,12 @@
 import { string } from '@moldau/client';
 import { expect, onTestFinished, test } from 'vitest';
 import { CommandProcess } from '../support/command.ts';
-import { commandIn, folderOf, installOld, LEVEL_17_COMMIT } from '../support/old-version.ts';
+import { commandIn, folderOf, installOld, LEVEL_18_COMMIT } from '../support/old-version.ts';
 import { TestCluster } from '../support/test-cluster.ts';
 import { until } from '../support/until.ts';
 
-const OLD = { file: commandIn(folderOf(LEVEL_17_COMMIT)) };
-const OLD_NODES = { entryFile: `${folderOf(LEVEL_17_COMMIT)}/packages/cluster/server/src/main.ts` };
+const OLD = { file: commandIn(folderOf(LEVEL_18_COMMIT)) };
+const OLD_NODES = { entryFile: `${folderOf(LEVEL_18_COMMIT)}/packages/cluster/server/src/main.ts` };
 const FAILOVER = 'failover dr --yes --timeout 120s';
 
 type Version = { readonly file?: string };
@@ -91,10 +91,10 @@ test('failover state: the commands name a transaction that may be split, and a t
 test.for([
   { what: 'commands and copiers', nodes: {}, older: OLD },
   { what: 'nodes of one cluster', nodes: OLD_NODES, older: {} },
-])('failover state: three failovers with $what of 0.2.0', { timeout: 600_000 }, async ({ nodes, older }, context) => {
-  const installed = await installOld(LEVEL_17_COMMIT);
+])('failover state: three failovers with $what of 0.3.0', { timeout: 600_000 }, async ({ nodes, older }, context) => {
+  const installed = await installOld(LEVEL_18_COMMIT);
   if (installed.missing !== undefined)
-    return context.skip(`commit ${LEVEL_17_COMMIT} cannot be installed: ${installed.missing}`);
+    return context.skip(`commit ${LEVEL_18_COMMIT} cannot be installed: ${installed.missing}`);
   let { east: source, west: target } = await clusters(nodes);
   await run(target, `create dr ${from(source)} --topics *`, older);
   for (const version of [{}, older, {}]) {

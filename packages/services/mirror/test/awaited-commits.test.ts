@@ -1,6 +1,6 @@
 import { present } from '@moldau/base';
 import { expect, test } from 'vitest';
-import { AwaitedCommits } from '../src/sync/awaited-commits.ts';
+import { AwaitedCommits } from '../src/sync/groups/awaited-commits.ts';
 
 const commitAt = (offset: number, metadata = `at ${offset}`) => ({
   topic: 't',

@@ -1,6 +1,6 @@
 import { KnownDeclarations, QueueRecord, TopicDeclarations } from '@moldau/proto';
 import { expect, test } from 'vitest';
-import { currentDeclarations, planDeclarations } from '../src/sync/declaration-plan.ts';
+import { currentDeclarations, planDeclarations } from '../src/sync/queues/declaration-plan.ts';
 
 const queue = (topicId: string, offset: number, leaderEpoch: number) =>
   QueueRecord.create({ name: 'q', topicId, starts: [{ offset, historyEnd: offset, leaderEpoch }] });

@@ -5,8 +5,8 @@ import { expect, test } from 'vitest';
 import type { ConfiguredTopic } from '../src/cluster/topics.ts';
 import { PartitionLag } from '../src/compare/partition-lag.ts';
 import { continuesCopy } from '../src/history/same-batch.ts';
-import { fenceAcl, limitedGrants, mirroredAcls, wantedAcls } from '../src/sync/acl-plan.ts';
-import { PARTITIONS_MAX, planTopics } from '../src/sync/topic-plan.ts';
+import { fenceAcl, limitedGrants, mirroredAcls, wantedAcls } from '../src/sync/rights/acl-plan.ts';
+import { PARTITIONS_MAX, planTopics } from '../src/sync/topics/topic-plan.ts';
 
 const LAST: BatchHeader = {
   ...{ baseOffset: 10, lastOffsetDelta: 4, recordCount: 5, crc: 1, attributes: 0, sizeBytes: 100, leaderEpoch: 0 },

@@ -38,7 +38,7 @@ export async function sourcePositions(
   return plain ?? answers;
 }
 
-/** Returns the answers of all brokers of the target, which must be at level 17. */
+/** Returns the answers of all brokers of the target. */
 export function targetPositions(
   { target }: Clusters,
   question: Question,

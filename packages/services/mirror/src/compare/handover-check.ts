@@ -2,7 +2,7 @@ import { partitionKey, partsOf } from '@moldau/client/parts';
 import type { Call, Clusters } from '../cluster/call.ts';
 import { type ConfiguredTopic, isCopy } from '../cluster/topics.ts';
 import { compareCopies, type Subject, subjectsOf } from '../history/comparison.ts';
-import { comparisonFindings, type Finding, findingText, gapFindings, reportedGaps } from '../history/findings.ts';
+import { comparisonFindings, type Finding, findingText, gapFindings } from '../history/findings.ts';
 import { gapSet, type StoredLink } from '../history/history-entries.ts';
 import { releaseOldCopies } from '../history/old-copies.ts';
 import type { SyncProblem } from '../sync/state-sync.ts';
@@ -76,11 +76,8 @@ export class HandoverCheck {
     const of = this.#of;
     await of.store.refresh(call);
     for (const copy of copies) await releaseOldCopies(of, copy, call);
-    const reported = await reportedGaps(of, call);
     return copies.flatMap((copy) =>
-      (reported.get(copy.name) ?? gapFindings(of.name, copy, of.store.members(gapSet(of.name, copy)))).map((it) =>
-        problemOf(copy.name, it, 'loss'),
-      ),
+      gapFindings(of.name, copy, of.store.members(gapSet(of.name, copy))).map((it) => problemOf(copy.name, it, 'loss')),
     );
   }
 }

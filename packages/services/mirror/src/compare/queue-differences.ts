@@ -4,7 +4,7 @@ import type { MirrorDifference, MirrorLink } from '@moldau/proto';
 import { copiesQueue } from '../cluster/link-scope.ts';
 import { someNames } from '../cluster/some-names.ts';
 import { type ConfiguredTopic, declaredQueues, type Topic } from '../cluster/topics.ts';
-import { UNCOPIED_REMEDY } from '../sync/queue-sync.ts';
+import { UNCOPIED_REMEDY } from '../sync/queues/queue-sync.ts';
 
 /** Lists the declared queues of which the link copies the topic, but not the group or the schedules. */
 export function queueDifferences(

@@ -6,7 +6,7 @@ import { findOrphans } from '../cluster/hidden-topics.ts';
 import { isWorking, selectsTopic } from '../cluster/link-scope.ts';
 import { configOf, isCopy, listTopics } from '../cluster/topics.ts';
 import { compareCopies, subjectsOf } from '../history/comparison.ts';
-import { comparisonFindings, copyFindings, type Finding, reportedGaps, savedFindings } from '../history/findings.ts';
+import { comparisonFindings, copyFindings, type Finding, savedFindings } from '../history/findings.ts';
 import { savedSet } from '../history/history-entries.ts';
 import type { SyncRound } from '../sync/state-sync.ts';
 import { findLeftBehind } from './left-behind.ts';
@@ -78,7 +78,6 @@ export async function recordDifferences(
     ...copies.flatMap((copy) =>
       differencesOf(copy.name, copyFindings(of, copy, { isOrphan: orphans.has(copy.topicId) })),
     ),
-    ...[...(await reportedGaps(of, call))].flatMap(([topic, findings]) => differencesOf(topic, findings)),
     ...compared.flatMap((each) => differencesOf(each.topic.name, comparisonFindings(of, each))),
   ];
 }

@@ -10,7 +10,7 @@ import { isControl, isProducerReset, isTransactional, markerIn } from '@moldau/r
 import { type Call, failureOf, mapConcurrently, withDeadline } from '../cluster/call.ts';
 import { rangeOf } from '../cluster/offset-range.ts';
 import { type Batch, readRange } from '../cluster/read-range.ts';
-import { offsetsOf } from '../sync/group-commits.ts';
+import { offsetsOf } from '../sync/groups/group-commits.ts';
 import type { RecoveryPoint } from './recovery-points.ts';
 
 /** Allows for the clocks of copier and brokers, and for the time between the markers of one transaction. */

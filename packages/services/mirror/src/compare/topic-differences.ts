@@ -1,15 +1,14 @@
 import type { MirrorDifference } from '@moldau/proto';
 import { configDefinition } from '@moldau/settings';
 import type { Call, Clusters } from '../cluster/call.ts';
-import { RAISE_LEVEL } from '../cluster/level.ts';
 import { selectsTopic, unmoved } from '../cluster/link-scope.ts';
 import { reservedTopicIn } from '../cluster/name-patterns.ts';
 import { someNames } from '../cluster/some-names.ts';
 import { type ConfiguredTopic, configOf, isCopy, listTopics, targetTopics } from '../cluster/topics.ts';
 import { KEPT_OFFSETS, releaseText } from '../history/kept-records.ts';
 import type { SyncRound } from '../sync/state-sync.ts';
-import { isCopiedConfig } from '../sync/topic-plan.ts';
-import { compareTopics } from '../sync/topic-sync.ts';
+import { isCopiedConfig } from '../sync/topics/topic-plan.ts';
+import { compareTopics } from '../sync/topics/topic-sync.ts';
 import { queueDifferences } from './queue-differences.ts';
 
 interface TopicDifference extends MirrorDifference {
@@ -42,10 +41,7 @@ export async function topicDifferences(
     ...problems.map((problem) => ({
       ...problem,
       kind: 'limits',
-      remedy:
-        problem.why === 'level'
-          ? RAISE_LEVEL
-          : 'set a value that Moldau accepts in the source, and see whether your programs work with it',
+      remedy: 'set a value that Moldau accepts in the source, and see whether your programs work with it',
     })),
     ...unmoved(link, existing)
       .filter((topic) => isCopy(topic, link) && configOf(topic, KEPT_OFFSETS) !== '')

@@ -6,6 +6,7 @@ import { type Clusters, failureOf } from '../cluster/call.ts';
 import { isWorking } from '../cluster/link-scope.ts';
 import { FailoverKeeper } from '../failover/failover-keeper.ts';
 import { LinkStore } from '../link/link-store.ts';
+import { describeMirror } from '../link/mirror-control.ts';
 import { reportedProblems } from '../operations/status.ts';
 import { type CopierState, LinkRun } from './link-run.ts';
 import { lagSamples, mirrorReport } from './mirror-report.ts';
@@ -108,9 +109,12 @@ export class Copier implements MetricsSource {
   /** Returns undefined when the target does not answer. */
   async #read(signal: AbortSignalLike): Promise<MirrorLink | 'deleted' | undefined> {
     const { store } = this.#state;
+    const call = { timeoutMs: CALL_MS, signal };
     try {
-      await store.refresh({ timeoutMs: CALL_MS, signal });
+      await store.refresh(call);
       const link = store.find(this.#name);
+      // Refuses an old cluster before the first run writes to it.
+      if (link !== undefined && this.#link === undefined) await describeMirror(this.#clusters.target, link, call);
       this.#unreadable = undefined;
       return link ?? 'deleted';
     } catch (error) {

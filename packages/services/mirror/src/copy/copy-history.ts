@@ -12,11 +12,6 @@ import { cleanOffsetOf, cleanSet, confirmedEpochOf, epochSet, gapSet, leaderSet 
 import type { RepairContext } from '../history/repair.ts';
 import { epochChanges } from '../history/source-epochs.ts';
 
-export interface HistoryContext extends RepairContext {
-  /** Whether the target has level 18 of `metadata.version`. */
-  readonly storesHistory: () => boolean;
-}
-
 /** What the copier of a partition knows of its topic, and tells it. */
 export interface CopiedTopic {
   readonly topic: ConfiguredTopic;
@@ -24,12 +19,8 @@ export interface CopiedTopic {
   completeMs(partition: number): number;
   /** A partition cannot go on until it is repaired. */
   needsRepair(): void;
-  /** Takes a gap that the target cannot store, and that may have had tombstones or markers. */
-  doubts(gap: { readonly partition: number; readonly offset: Offset }): void;
   /** Whether this copy is saved. If it is not, the next repair saves it. */
   isSaved(copy: DoubtfulCopy): boolean;
-  /** A doubtful copy is about to be deleted, and the target's level does not let it be saved. */
-  followsUnsaved(partition: number): void;
 }
 
 /** A partition that the source's start has passed, and whose records the source may have lost. */
@@ -41,13 +32,9 @@ export interface DoubtfulCopy {
 
 /** Checks that batches continue the history of a partition's copy, and stores that history before they are appended. */
 export class CopyHistory {
-  readonly #context: HistoryContext;
+  readonly #context: RepairContext;
   readonly #of: CopiedTopic;
   readonly #at: CopyPartition;
-  /** The last batch that this copier has read. Below level 18 nothing else has its epoch. */
-  #last: BatchHeader | undefined;
-  /** The epoch of the leader that has sent that batch. */
-  #senderEpoch: LeaderEpoch = -1;
   #cleanOffsets: readonly CleanOffset[] = [];
   /** Unix time in ms at which this copier began to fill the empty copy. */
   #begunMs = 0;
@@ -55,7 +42,7 @@ export class CopyHistory {
   #readMs = 0;
   #next: 'begins' | 'resumes' | 'follows' = 'resumes';
 
-  constructor(context: HistoryContext, of: CopiedTopic, at: CopyPartition) {
+  constructor(context: RepairContext, of: CopiedTopic, at: CopyPartition) {
     this.#context = context;
     this.#of = of;
     this.#at = at;
@@ -66,19 +53,14 @@ export class CopyHistory {
     const { store, name } = this.#context;
     this.#cleanOffsets = store.members(cleanSet(name, this.#at));
     this.#next = isReplaced(copy, sourceStart) ? 'begins' : 'resumes';
-    const [stored, last] = [store.members(epochSet(name, this.#at)), this.#last];
-    if (stored.length > 0 || last === undefined || batchEndOffset(last) !== copy.endOffset) return stored;
-    return [{ epoch: last.leaderEpoch, startOffset: last.baseOffset }];
+    return store.members(epochSet(name, this.#at));
   }
 
   /** Lets a doubtful copy follow the source's start. @throws MoldauError until it is saved */
   release(copy: DoubtfulCopy): void {
-    if (!this.#context.storesHistory()) this.#of.followsUnsaved(copy.partition);
-    else if (!this.#of.isSaved(copy)) {
-      const message =
-        'the source has deleted all offsets of the copy and may have lost some, so the copy is being saved';
-      throw new MoldauError('OFFSET_OUT_OF_RANGE', message);
-    }
+    if (this.#of.isSaved(copy)) return;
+    const message = 'the source has deleted all offsets of the copy and may have lost some, so the copy is being saved';
+    throw new MoldauError('OFFSET_OUT_OF_RANGE', message);
   }
 
   /**
@@ -88,21 +70,18 @@ export class CopyHistory {
    * @throws MoldauError
    */
   async confirmedBy(epoch: LeaderEpoch, { endOffset }: MirroredResult, call: Call): Promise<void> {
-    const { store, name, storesHistory } = this.#context;
-    if (!storesHistory() || confirmedEpochOf(this.#context, this.#at, endOffset) >= epoch) return;
+    const { store, name } = this.#context;
+    if (confirmedEpochOf(this.#context, this.#at, endOffset) >= epoch) return;
     await store.changeMembers(leaderSet(name, this.#at), { added: [{ epoch, startOffset: endOffset }] }, call);
   }
 
   /** Returns the epoch of the last leader that had the whole copy; -1 if none is known. */
   confirmedEpoch({ endOffset }: MirroredResult): LeaderEpoch {
-    if (this.#context.storesHistory()) return confirmedEpochOf(this.#context, this.#at, endOffset);
-    return this.#last !== undefined && batchEndOffset(this.#last) === endOffset ? this.#senderEpoch : -1;
+    return confirmedEpochOf(this.#context, this.#at, endOffset);
   }
 
-  /** The copy ends with this batch of the source. */
-  reached(last: BatchHeader, from: Subscription): void {
-    this.#last = last;
-    this.#senderEpoch = from.of.leaderEpoch;
+  /** The copy has the batches that were admitted last. */
+  reached(): void {
     this.#next = 'follows';
   }
 
@@ -112,18 +91,16 @@ export class CopyHistory {
    * @throws MoldauError also if the copy must be made anew
    */
   async admit(copy: MirroredResult, batches: readonly BatchHeader[], from: Subscription, call: Call): Promise<Offset> {
-    const { store, name, target, storesHistory } = this.#context;
+    const { store, name, target } = this.#context;
     const { purge, cleanOffset } = from;
     const isFirst = this.#next === 'begins';
     const nowMs = partsOf(target).ports.clock.wallMs();
     if (isFirst) this.#begunMs = nowMs;
-    else if (purge !== undefined && storesHistory()) this.#checkPurge(copy, from);
-    else if (copy.endOffset < (purge?.purgeOffset ?? Infinity)) await this.#checkByTime(copy, batches, call);
+    else if (purge !== undefined) this.#checkPurge(copy, from);
+    else await this.#checkByTime(copy, batches, call);
     this.#readMs = nowMs;
     const set = epochSet(name, this.#at);
     const epochs = store.members(set);
-    // Another copier may have seen the new level first.
-    if (!storesHistory() && epochs.length === 0) return 0;
     await store.changeMembers(set, epochChanges(epochs, batches, copy.endOffset), call);
     const before = cleanOffsetOf(this.#cleanOffsets);
     if (isFirst ? cleanOffset !== before : cleanOffset < before) {
@@ -146,12 +123,11 @@ export class CopyHistory {
   }
 
   async #checkByTime({ endOffset }: MirroredResult, batches: readonly BatchHeader[], call: Call): Promise<void> {
-    const { store, name, storesHistory } = this.#context;
+    const { store, name } = this.#context;
     const completeMs = Math.max(this.#begunMs, this.#of.completeMs(this.#at.partition));
     const offset = this.#isExpired(completeMs) && isCleaned(this.#of.topic) ? firstGap(batches, endOffset) : undefined;
     if (offset === undefined) return;
     const gap = { partition: this.#at.partition, offset };
-    if (!storesHistory()) return this.#of.doubts(gap);
     const set = gapSet(name, this.#at);
     if (store.members(set).every(({ partition }) => partition !== gap.partition))
       await store.changeMembers(set, { added: [gap] }, call);

@@ -6,7 +6,6 @@ import { BatchReader } from '../cluster/batch-reader.ts';
 import { type Call, type Clusters, failureOf, hasCode, isUnanswered } from '../cluster/call.ts';
 import { endOffsets } from '../cluster/end-offsets.ts';
 import { findOrphans } from '../cluster/hidden-topics.ts';
-import { hasMirrorRepairs } from '../cluster/level.ts';
 import { movedTopics, unmoved } from '../cluster/link-scope.ts';
 import type { CopyPartition } from '../cluster/mirror-calls.ts';
 import {
@@ -21,12 +20,12 @@ import {
 import { SILENT } from '../compare/judgement.ts';
 import { PartitionLag } from '../compare/partition-lag.ts';
 import type { LinkStore } from '../link/link-store.ts';
-import { AwaitedCommits } from '../sync/awaited-commits.ts';
-import { guardedCall } from '../sync/guarded-call.ts';
+import { AwaitedCommits } from '../sync/groups/awaited-commits.ts';
+import { guardedCall } from '../sync/rounds/guarded-call.ts';
 import type { StateSync } from '../sync/state-sync.ts';
 import { STATE_SYNCS } from '../sync/state-syncs.ts';
-import type { TopicPlan } from '../sync/topic-plan.ts';
-import { applyTopicPlan, changesTopics, compareTopics } from '../sync/topic-sync.ts';
+import type { TopicPlan } from '../sync/topics/topic-plan.ts';
+import { applyTopicPlan, changesTopics, compareTopics } from '../sync/topics/topic-sync.ts';
 import { EntrySweeper } from './entry-sweeper.ts';
 import { type CopyContext, PartitionCopier } from './partition-copier.ts';
 import type { SourceWatch } from './source-watch.ts';
@@ -77,7 +76,6 @@ export class LinkRun {
   #orphans: ReadonlySet<string> = new Set();
   #partitionCount = 0;
   #isListed = false;
-  #storesHistory = false;
   #bug: { readonly error: unknown } | undefined;
 
   /** @param previous a closed run, whose errors this one stores. A paused run would not find them again */
@@ -94,7 +92,6 @@ export class LinkRun {
       creditBytes: () => this.#creditBytes(),
       name: link.name,
       store: state.store,
-      storesHistory: () => this.#storesHistory,
       copied: ({ bytes, records }) => {
         state.copiedRecords += records;
         state.copiedBytes += bytes;
@@ -215,11 +212,6 @@ export class LinkRun {
 
   /** Finds the copies in the target. They are copied even if the topics of the source cannot be compared. */
   async #list(): Promise<readonly ConfiguredTopic[]> {
-    if (!this.#storesHistory && (await hasMirrorRepairs(this.#clusters.target, this.#call))) {
-      this.#storesHistory = true;
-      // New copiers read the last batch of each copy again, and store its epoch.
-      for (const copy of this.#copies.values()) this.#stop(copy);
-    }
     for (const copy of this.#copies.values()) await this.#noteError(copy);
     const existing = unmoved(this.#link, await targetTopics(this.#clusters.target, this.#link, this.#call));
     const topics = new Map(existing.filter((topic) => isCopy(topic, this.#link)).map((topic) => [topic.name, topic]));
@@ -258,7 +250,7 @@ export class LinkRun {
   /** One topic at a time, which bounds the batches in memory. */
   async #repair(): Promise<readonly MirrorProblem[]> {
     const problems: MirrorProblem[] = [];
-    for (const [name, copy] of this.#storesHistory ? [...this.#copies] : [])
+    for (const [name, copy] of [...this.#copies])
       if (!this.#blocked.has(name)) problems.push(...(await copy.repair(this.#mayChange, this.#call)));
     return problems;
   }
@@ -306,8 +298,7 @@ export class LinkRun {
     const { topic, unnoted } = copy;
     if (unnoted === undefined || !(await this.#isCurrent())) return;
     try {
-      if (this.#storesHistory && (await copy.mayBeRepaired({ ...this.#call, timeoutMs: ENDS_MS })))
-        copy.unnoted = undefined;
+      if (await copy.mayBeRepaired({ ...this.#call, timeoutMs: ENDS_MS })) copy.unnoted = undefined;
       else await setConfigs(this.#clusters.target, [topic], () => ({ 'mirror.error': unnoted }), this.#call);
     } catch (error) {
       if (!hasCode(error, 'UNKNOWN_TOPIC_OR_PARTITION')) throw error;
@@ -359,7 +350,6 @@ export class LinkRun {
       copies.flatMap((copy) =>
         copy.problems({
           isOrphan: this.#orphans.has(copy.topic.topicId) || this.#blocked.get(copy.topic.name) === 'replaced',
-          hasRepairs: this.#storesHistory,
           isSourceSilent,
         }),
       ),
@@ -375,9 +365,7 @@ export class LinkRun {
       topics: copies.map(({ topic: { name, topicId }, lags }) => ({
         topic: name,
         topicId,
-        partitions: lags.map(({ progress }) =>
-          this.#storesHistory ? progress : { ...progress, isSourceUnknown: false },
-        ),
+        partitions: lags.map(({ progress }) => progress),
       })),
       problems: problems
         .slice(0, PROBLEMS_MAX)

@@ -8,8 +8,9 @@ import { type Call, type Clusters, failureOf } from '../cluster/call.ts';
 import { appendMirrored, type CopyPartition } from '../cluster/mirror-calls.ts';
 import { checkPassed, describeSides, resume } from '../history/comparison.ts';
 import { followedStart, keepsRecords } from '../history/kept-records.ts';
+import type { RepairContext } from '../history/repair.ts';
 import { epochBefore } from '../history/source-epochs.ts';
-import { type CopiedTopic, CopyHistory, type HistoryContext } from './copy-history.ts';
+import { type CopiedTopic, CopyHistory } from './copy-history.ts';
 import type { Throttle } from './throttle.ts';
 
 const CALL_MS = 10_000;
@@ -20,7 +21,7 @@ const PROBLEM_AFTER_MS = 5_000;
 const NO_BYTES = new Uint8Array(0);
 
 /** What the copiers of all partitions of a link share. */
-export interface CopyContext extends Clusters, HistoryContext {
+export interface CopyContext extends Clusters, RepairContext {
   readonly reader: BatchReader;
   readonly throttle: Throttle;
   readonly creditBytes: () => number;
@@ -147,7 +148,7 @@ export class PartitionCopier {
         copy = await this.#append(copy, { records: fresh, logStartOffset: start, purgeOffset });
         this.#failing = undefined;
       }
-      if (last !== undefined) this.#history.reached(last, subscription);
+      if (last !== undefined) this.#history.reached();
       subscription.done(records.length);
     }
   }

@@ -2,7 +2,6 @@ import type { AbortSignalLike } from '@moldau/base';
 import { delay, partitionKey, partsOf } from '@moldau/client/parts';
 import { type MirrorLink, MirrorProgress } from '@moldau/proto';
 import { type Call, type Clusters, failureOf } from '../cluster/call.ts';
-import { hasFullMirrors, hasMirrorRepairs } from '../cluster/level.ts';
 import { isWorking } from '../cluster/link-scope.ts';
 import { listSource, sourceTopics } from '../cluster/topics.ts';
 import { findDifferences } from '../compare/differences.ts';
@@ -61,7 +60,7 @@ export class SourceWatch {
 
   async #look(call: Call): Promise<void> {
     const link = this.#store.find(this.#name);
-    if (link === undefined || !(await hasFullMirrors(this.#clusters.target, call))) return;
+    if (link === undefined) return;
     const lateWrites = (await findLeftBehind(this.#clusters, { link, skipsHidden: true }, call)).slice(0, FINDINGS_MAX);
     const known = new Set(this.findings.lateWrites.map(({ topic }) => topic));
     for (const { topic, message } of lateWrites.filter((each) => !known.has(each.topic)))
@@ -92,7 +91,6 @@ export class SourceWatch {
   }
 
   async #findUncopied(link: MirrorLink, call: Call): Promise<void> {
-    if (!(await hasMirrorRepairs(this.#clusters.target, call))) return;
     const nowMs = partsOf(this.#clusters.target).ports.clock.wallMs();
     const { partitions, source, target } = await compareSides(this.#clusters, { link, allowsFailures: true }, call);
     const since = new Map(this.findings.uncopied.map((each) => [partitionKey(each), each.sinceMs]));

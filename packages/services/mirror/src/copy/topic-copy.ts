@@ -1,13 +1,12 @@
 import type { LinkedAbortController } from '@moldau/client/parts';
-import type { DoubtfulGap, MirrorProblem } from '@moldau/proto';
+import type { MirrorProblem } from '@moldau/proto';
 import { type Call, type Clusters, failureOf } from '../cluster/call.ts';
-import { REPAIR_NEEDS_LEVEL } from '../cluster/level.ts';
 import { type CopyPartition, describeMirrored } from '../cluster/mirror-calls.ts';
 import { type ConfiguredTopic, configOf } from '../cluster/topics.ts';
 import type { PartitionLag } from '../compare/partition-lag.ts';
 import { compareCopies, subjectsOf } from '../history/comparison.ts';
-import { copyFindings, type Finding, findingText, gapFindings, unsavedFindings } from '../history/findings.ts';
-import { gapSet, lastEpochOf, type StoredLink } from '../history/history-entries.ts';
+import { copyFindings, type Finding, findingText } from '../history/findings.ts';
+import { lastEpochOf, type StoredLink } from '../history/history-entries.ts';
 import { releaseOldCopies } from '../history/old-copies.ts';
 import { repairPartitions, savePartitions } from '../history/repair.ts';
 import type { CopiedTopic, DoubtfulCopy } from './copy-history.ts';
@@ -23,12 +22,8 @@ export class TopicCopy implements CopiedTopic {
   /** The partition of that copier, and its end. */
   stoppedAt: { readonly at: CopyPartition; readonly endOffset: number; readonly lastEpoch: number } | undefined;
   readonly #of: Clusters & StoredLink;
-  /** The gaps that the target's level does not let it store, by partition. */
-  readonly #gaps = new Map<number, DoubtfulGap>();
   /** The doubtful copies that this run has saved, by partition. */
   readonly #saved = new Map<number, DoubtfulCopy>();
-  /** The partitions whose doubtful copies the target's level did not let it save. */
-  readonly #unsaved = new Set<number>();
   #needsRepair = false;
   /** The error whose lost records are saved. */
   #savedError = '';
@@ -45,26 +40,16 @@ export class TopicCopy implements CopiedTopic {
 
   /** Returns why the copy cannot be relied on. */
   findings({ isOrphan = false }: { readonly isOrphan?: boolean } = {}): Finding[] {
-    const { topic, error } = this;
-    return [
-      ...copyFindings(this.#of, topic, { isOrphan, error }),
-      ...gapFindings(this.#of.name, topic, [...this.#gaps.values()], { isOrphan }),
-    ];
+    return copyFindings(this.#of, this.topic, { isOrphan, error: this.error });
   }
 
   /** While the source is silent every partition fails, so those failures are left out. */
-  problems({
-    isOrphan,
-    hasRepairs,
-    isSourceSilent,
-  }: Readonly<Record<'isOrphan' | 'hasRepairs' | 'isSourceSilent', boolean>>): MirrorProblem[] {
+  problems({ isOrphan, isSourceSilent }: Readonly<Record<'isOrphan' | 'isSourceSilent', boolean>>): MirrorProblem[] {
     const { topic } = this;
     const findings = this.findings({ isOrphan });
-    const unsaved = unsavedFindings([...this.#unsaved].map((partition) => ({ partition })));
     const copiers = isSourceSilent ? [] : (this.copying?.copiers ?? []);
     const failure = copiers.flatMap(({ problem }) => problem ?? []).slice(0, 1);
-    const level = findings.length === 0 || hasRepairs || isOrphan ? [] : [REPAIR_NEEDS_LEVEL];
-    return [...findings.map(findingText), ...level, ...unsaved.map(findingText), ...failure].map((message) => ({
+    return [...findings.map(findingText), ...failure].map((message) => ({
       topic: topic.name,
       message,
     }));
@@ -85,14 +70,6 @@ export class TopicCopy implements CopiedTopic {
     return isSaved;
   }
 
-  followsUnsaved(partition: number): void {
-    this.#unsaved.add(partition);
-  }
-
-  doubts(gap: DoubtfulGap): void {
-    if (!this.#gaps.has(gap.partition)) this.#gaps.set(gap.partition, gap);
-  }
-
   /** Whether a command may have taken on the partition since its copier stopped. New copiers then compare it again. */
   async mayBeRepaired(call: Call): Promise<boolean> {
     const { target, store, name } = this.#of;
@@ -109,12 +86,10 @@ export class TopicCopy implements CopiedTopic {
     return state !== 'mirroring' || endOffset !== stoppedAt.endOffset || lastEpoch !== stoppedAt.lastEpoch;
   }
 
-  /** Does the repairs that need no decision of an operator, and returns why they have failed. Needs level 18. */
+  /** Does the repairs that need no decision of an operator, and returns why they have failed. */
   async repair(mayChange: () => Promise<boolean>, call: Call): Promise<MirrorProblem[]> {
     const [of, { topic, error }] = [this.#of, this];
     try {
-      await of.store.changeMembers(gapSet(of.name, topic), { added: [...this.#gaps.values()] }, call);
-      this.#gaps.clear();
       if (error === '') await releaseOldCopies(of, topic, call);
       if (error === '' ? this.#needsRepair : error !== this.#savedError) {
         // A command has stopped the topic, and saves its records itself.

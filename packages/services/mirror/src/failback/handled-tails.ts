@@ -4,7 +4,7 @@ import { partitionKey } from '@moldau/client/parts';
 import { type Call, failureOf, mapConcurrently } from '../cluster/call.ts';
 import { someNames } from '../cluster/some-names.ts';
 import type { Tail } from '../history/tails.ts';
-import { offsetsOf } from '../sync/group-commits.ts';
+import { offsetsOf } from '../sync/groups/group-commits.ts';
 
 /**
  * Returns a warning for each group and topic with commits within the tails. The failback lowers these offsets, so

@@ -85,7 +85,7 @@ async function checkOldSource(
   if (originals.some((topic) => inSource(topic).topicId === moved.get(topic.name)))
     throw refusal('and the other cluster now copies from this one. To move the producers back, run the failover there');
   const isOpen = originals.some((topic) => isOfMoldau(topic) && ['', 'none'].includes(configOf(topic, 'mirror.state')));
-  if (needsFence && (isOpen || (control.isStored && control.state.isFenceDue)))
+  if (needsFence && (isOpen || control.state.isFenceDue))
     throw refusal(
       'but its source is not fenced. A failback there closes it. To see the result all the same, add --force',
     );

@@ -4,7 +4,7 @@ import { failoverProblems, isUnderWay, NO_MIRROR_TARGET } from '@moldau/metadata
 import type { AlterMirrorResponse } from '@moldau/proto';
 import { type Call, type Clusters, failureOf } from '../cluster/call.ts';
 import type { StoredLink } from '../history/history-entries.ts';
-import { adoptionOf, agrees, controlOf } from '../link/adoption.ts';
+import { agrees, controlOf } from '../link/adoption.ts';
 import { describeMirror } from '../link/mirror-control.ts';
 import { advance } from './advance.ts';
 import { informSource } from './source-record.ts';
@@ -65,12 +65,10 @@ export class FailoverKeeper {
     const seen = this.#seen.record?.target ?? NO_MIRROR_TARGET;
     const isVerified =
       seen.wantedFence === undefined || (!seen.isFenceDue && clock.nowMs() - this.#verifiedMs < VERIFY_EVERY_MS);
-    // A command of an older version holds no lease, so nothing tells whether it still runs.
-    if (seen.phase !== 'taken-over' && !isUnderWay(seen) && adoptionOf(link).phase === 'opening') return;
     if (!isUnderWay(seen) && agrees(link, seen) && isVerified) return;
     const control = await controlOf(this.#of, call);
     const { phase, isRunning } = control.state;
-    if (!control.isStored || phase === 'failing-back' || (isRunning && !control.hasLapsed)) return;
+    if (phase === 'failing-back' || (isRunning && !control.hasLapsed)) return;
     const note = (text: string): void => logger.warn('the failover has a warning', { text });
     const runner = { ...this.#of, control, note };
     if (!isUnderWay(control.state)) {

@@ -1,4 +1,5 @@
 /** The first half of a planned failover: closes the source, and waits until the target has all that the source has. */
+
 import { present } from '@moldau/base';
 import { MoldauError } from '@moldau/client';
 import { delay, partsOf } from '@moldau/client/parts';
@@ -8,14 +9,15 @@ import { type Call, type Clusters, failureOf, mapConcurrently } from '../cluster
 import { endOffsets } from '../cluster/end-offsets.ts';
 import { findOrphans } from '../cluster/hidden-topics.ts';
 import { unmoved } from '../cluster/link-scope.ts';
-import { type ConfiguredTopic, configOf, isAnyCopy, listCopies, targetTopics } from '../cluster/topics.ts';
+import { tooOldError } from '../cluster/too-old.ts';
+import { type ConfiguredTopic, configOf, isAnyCopy, isOfMoldau, listCopies, targetTopics } from '../cluster/topics.ts';
 import { HandoverCheck, type HandoverProblem } from '../compare/handover-check.ts';
-import { PlainFence } from '../fallback/plain-fence.ts';
 import { copyFindings, findingText } from '../history/findings.ts';
 import { agrees } from '../link/adoption.ts';
 import { type Runner, type SourceFence, topicFilter } from '../link/move.ts';
 import { STATE_SYNCS } from '../sync/state-syncs.ts';
-import { applyTopicPlan, compareTopics } from '../sync/topic-sync.ts';
+import { applyTopicPlan, compareTopics } from '../sync/topics/topic-sync.ts';
+import { PlainFence } from './plain-fence.ts';
 import { recordFence, SourceRecord } from './source-record.ts';
 
 const RECHECK_MS = 100;
@@ -48,7 +50,7 @@ export class Handover {
   static async open({ source, ...rest }: Runner, move: MirrorMove, call: Call): Promise<Handover> {
     const runner = { ...rest, source: present(source, 'the source of a planned failover') };
     const { control, store, name } = runner;
-    const isFenced = control.isStored && closedScope({ ...control.state, move }) !== undefined;
+    const isFenced = closedScope({ ...control.state, move }) !== undefined;
     return new Handover(runner, move, isFenced ? await SourceRecord.open(runner, store.link(name), call) : undefined);
   }
 
@@ -168,7 +170,9 @@ export class Handover {
     throwFirst(ofMoving(await applyTopicPlan(target, plan, call)));
     for (const problem of ofMoving(plan.problems)) note(problemText(problem));
     const moving = unmoved(link, plan.originals).filter((it) => this.#moves(it.name));
-    const chained = this.#move.fences === false ? undefined : moving.find(isAnyCopy);
+    const toClose = this.#move.fences === false ? [] : moving;
+    if (this.#record === undefined && toClose.some(isOfMoldau)) throw unfencedError(tooOldError('the source'));
+    const chained = toClose.find(isAnyCopy);
     if (chained !== undefined)
       throw unfencedError({
         message: `its topic ${chained.name} is itself a copy, whose producers use a third cluster. First fail over mirror ${configOf(chained, 'mirror.link')} in the source`,

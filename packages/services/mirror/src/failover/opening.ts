@@ -5,7 +5,6 @@ import { partitionKey } from '@moldau/client/parts';
 import { matchesPattern, movesAll } from '@moldau/metadata';
 import type { FailoverPoint, MirrorLink } from '@moldau/proto';
 import { type Call, failureOf, mapConcurrently, withDeadline } from '../cluster/call.ts';
-import { hasFullMirrors } from '../cluster/level.ts';
 import { selectsTopic } from '../cluster/link-scope.ts';
 import { inSource, listCopies, type Topic } from '../cluster/topics.ts';
 import { type RecoveryPoint, recoveryPoints, wholeTopics } from '../compare/recovery-points.ts';
@@ -14,7 +13,7 @@ import { restoreOldCopies } from '../history/old-copies.ts';
 import { decidedLink } from '../link/adoption.ts';
 import { checkGuard } from '../link/mirror-control.ts';
 import { type Runner, topicFilter } from '../link/move.ts';
-import { noteUncopiedSchemas, reserveSchemaIds } from '../sync/schema-ids.ts';
+import { noteUncopiedSchemas, reserveSchemaIds } from '../sync/schemas/schema-ids.ts';
 import { STATE_SYNCS } from '../sync/state-syncs.ts';
 import { finalEnds, promoteTopic, stopTopics } from './promotion.ts';
 import { informSource } from './source-record.ts';
@@ -30,7 +29,6 @@ export async function openCopies(runner: Runner, isCompared: boolean, unguarded:
   const call = control.guarded(unguarded);
   const move = present(state.move, 'the move of a failover');
   const isWhole = movesAll(move);
-  const announces = isWhole && (await hasFullMirrors(target, call));
   await store.refresh(call);
   const reported = lastReport(runner);
   // A forced step also ends an earlier one that has failed.
@@ -41,12 +39,11 @@ export async function openCopies(runner: Runner, isCompared: boolean, unguarded:
   // Each write has all that is decided, because another command may have overwritten the one before.
   const write = async (hasEnded: boolean): Promise<MirrorLink> => {
     const change = (old: MirrorLink): Partial<MirrorLink> => {
-      if (old.generation > state.takeoverGeneration && control.isStored && old.state === 'active')
-        throw control.overtaken();
+      if (old.generation > state.takeoverGeneration && old.state === 'active') throw control.overtaken();
       return {
         ...state.scope,
         ...(isWhole && { state: hasEnded || old.state === 'failed-over' ? 'failed-over' : 'failing-over' }),
-        ...(announces && { generation: state.takeoverGeneration }),
+        ...(isWhole && { generation: state.takeoverGeneration }),
         movingTopics: [...new Set([...old.movingTopics, ...move.topics])].filter((it) => !(hasEnded && moves(it))),
         movedGroups: [...new Set([...old.movedGroups, ...state.movedGroups])],
         failoverPoints: mergedPoints(old.failoverPoints, points),
@@ -87,7 +84,7 @@ export async function openCopies(runner: Runner, isCompared: boolean, unguarded:
   ]);
   if (isWhole) noteUncopiedSchemas(runner, recovery);
   divergences = withDivergences(divergences, recovery);
-  if (control.isStored) whole = wholeTopics(recovery, { isWhole: isWhole && failures.length === 0 });
+  whole = wholeTopics(recovery, { isWhole: isWhole && failures.length === 0 });
   const link = await write(failures.length === 0);
   if (failures.length > 0) {
     const message = `the failover of ${name} has not ended for ${failures.length} of its topics (${failures[0]}); the others are writable. Run it again`;
@@ -100,15 +97,14 @@ export async function openCopies(runner: Runner, isCompared: boolean, unguarded:
 }
 
 async function storeDecided({ control, target, store }: Runner, link: MirrorLink, call: Call): Promise<void> {
-  if (!control.isStored) return;
   await checkGuard(target, call);
   await store.put(decidedLink(control.state), link.name, link, call);
 }
 
 /** Calls the clients, and hands over the rest of the state. @throws MoldauError */
 export async function finishTakeover(runner: Runner, call: Call): Promise<void> {
-  const { target, store, name } = runner;
-  if (await hasFullMirrors(target, call)) await announceTakeover(runner, store, call);
+  const { store, name } = runner;
+  await announceTakeover(runner, store, call);
   for (const sync of STATE_SYNCS) await sync.finish?.(runner, { ...runner, link: store.link(name) }, call);
 }
 
@@ -125,7 +121,7 @@ export async function fenceAndCount(
       const record = await informSource(runner, { ...call, signal });
       if (!(wantedFence && isFenceDue && move?.isForced)) return;
       if (record !== undefined) await record.confirm(wantedFence, { ...call, signal });
-      else note('the source stays writable: a fence needs two Moldau clusters with level 18 of metadata.version');
+      else note('the source stays writable: only a current Moldau cluster can be fenced');
     });
   } catch (error) {
     const { message } = failureOf(error, call.signal);

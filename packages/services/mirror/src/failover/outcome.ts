@@ -26,13 +26,11 @@ export async function noteOutcome({ control, name, note }: Runner, move: MirrorM
   } catch (error) {
     return note(`it is unknown whether the failover goes on (${failureOf(error, undefined).message}): ${see}`);
   }
-  const { state, mayHaveBegun, isStored } = control;
+  const { state, mayHaveBegun } = control;
   if (isDecided(state, move)) {
-    if (state.phase === 'opening')
-      note(`the failover is already decided: ${isStored ? 'a copier or ' : ''}the same command finishes it`);
+    if (state.phase === 'opening') note('the failover is already decided: a copier or the same command finishes it');
     else if (isInterrupted) note(`the failover has already happened: ${see}`);
-  } else if (isStored && (mayHaveBegun || state.phase === 'handing-over'))
+  } else if (mayHaveBegun || state.phase === 'handing-over')
     note(`the failover may go on without this command: ${see}`);
-  else if (isInterrupted)
-    note(isStored ? 'the failover is aborted, and has moved nothing' : `this command has moved nothing: ${see}`);
+  else if (isInterrupted) note('the failover is aborted, and has moved nothing');
 }

@@ -3,7 +3,7 @@ import type { MirroredResult } from '@moldau/proto';
 import { KEPT_OFFSETS_CONFIG, MIRROR_CONFIGS } from '@moldau/settings';
 import { type Call, mapConcurrently } from '../cluster/call.ts';
 import { describeInState, promoteMirrored } from '../cluster/mirror-calls.ts';
-import { type ConfiguredTopic, partitionsOf, setConfigs, type Topic } from '../cluster/topics.ts';
+import { partitionsOf, setConfigs, type Topic } from '../cluster/topics.ts';
 
 // The steps that make a copy writable. Each can be repeated.
 
@@ -18,15 +18,13 @@ export function finalEnds(target: Client, topic: Topic, call: Call): Promise<Mir
 }
 
 /** Resolves when every leader of a stopped topic accepts producers. @throws MoldauError */
-export async function promoteTopic(target: Client, topic: Topic | ConfiguredTopic, call: Call): Promise<void> {
+export async function promoteTopic(target: Client, topic: Topic, call: Call): Promise<void> {
   const partitions = partitionsOf(topic);
   await mapConcurrently(partitions, (at) => promoteMirrored(target, at, call));
-  // Older nodes do not know this config.
-  const kept = 'configs' in topic && topic.configs.has(KEPT_OFFSETS_CONFIG.name) ? [KEPT_OFFSETS_CONFIG] : [];
   await setConfigs(
     target,
     [topic],
-    () => Object.fromEntries([...MIRROR_CONFIGS, ...kept].map(({ name }) => [name, undefined])),
+    () => Object.fromEntries([...MIRROR_CONFIGS, KEPT_OFFSETS_CONFIG].map(({ name }) => [name, undefined])),
     call,
   );
   await mapConcurrently(partitions, (at) => describeInState(target, at, 'none', call));

@@ -29,14 +29,14 @@ export async function withFailback(
       : await MirrorControl.open(target, link, call);
   await control.awaitRunner(call);
   await store.refresh(call);
-  // A command of an older version deletes only the link.
+  // A record may have outlived its link.
   if (control.state.phase === 'copying' && store.find(name) === undefined) await control.tryTo('delete', {}, call);
   const isDone = (): boolean => control.state.phase === 'copying' && control.state.takeoverGeneration === generation;
   if (isDone()) return;
   if (!(await control.tryTo('fail-back', { generation, scope: scopeOf(link) }, call))) throw control.overtaken();
   await control.run(call, async (leased) => {
     await work(control.guarded(leased));
-    if (control.isStored) await store.put(decidedLink(control.state), name, link, leased);
+    await store.put(decidedLink(control.state), name, link, leased);
     await control.proceed('failed-back', leased);
   });
   await confirmFence(clusters, link, { ...call, timeoutMs: PEER_MS });

@@ -23,7 +23,7 @@ export class SourceRecord {
     this.#key = { name: of.name, peerClusterId: of.peerClusterId };
   }
 
-  /** Returns undefined for Apache Kafka, and below level 18. @throws MoldauError */
+  /** Returns undefined for Apache Kafka, and for a Moldau cluster that is too old. @throws MoldauError */
   static async open(
     { source, target }: Clusters,
     link: Readonly<Record<'name' | 'sourceClusterId', string>>,
@@ -122,7 +122,7 @@ export function recordFence(runner: Runner, record: SourceRecord): SourceFence {
 export async function informSource(runner: Runner, call: Call, isPromised = false): Promise<SourceRecord | undefined> {
   const { source, target, control, store, name } = runner;
   const { wantedFence, isFenceDue } = control.state;
-  if (wantedFence === undefined || !control.isStored) return undefined;
+  if (wantedFence === undefined) return undefined;
   if (source === undefined) throw new MoldauError('INVALID_ARGUMENT', 'this command has no login at the source');
   const record = await SourceRecord.open({ source, target }, store.link(name), call);
   if (record === undefined) {

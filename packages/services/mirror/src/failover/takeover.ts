@@ -7,7 +7,6 @@ import { MIRRORS_TOPIC } from '@moldau/metadata';
 import { AlterConfigsRequest, ApiService, ConfigChange, type MirrorLink } from '@moldau/proto';
 import { FAILOVER_POINT_CONFIG, TAKEOVERS_CONFIG, takeoverText, takeoverValue } from '@moldau/settings';
 import type { Call } from '../cluster/call.ts';
-import { isWorking } from '../cluster/link-scope.ts';
 import { someNames } from '../cluster/some-names.ts';
 import { listTopics, setConfigs } from '../cluster/topics.ts';
 import type { LinkStore } from '../link/link-store.ts';
@@ -42,20 +41,6 @@ export async function announceTakeover(of: Announcement, store: LinkStore, call:
     call,
   );
   if (older.length > 0) await changeTakeovers(target, { listChange: 'subtract', value: older.join() }, call);
-}
-
-/** Ends the takeovers from a cluster that has only new mirrors. From level 18 their records do that. @throws MoldauError */
-export async function withdrawTakeovers(
-  target: Client,
-  store: LinkStore,
-  clusterId: string,
-  call: Call,
-): Promise<void> {
-  await store.refresh(call);
-  const links = store.linksFrom(clusterId);
-  if (links.length === 0 || !links.every(isWorking)) return;
-  const items = await takeoversBefore(target, { clusterId, generation: Infinity }, call);
-  if (items.length > 0) await changeTakeovers(target, { listChange: 'subtract', value: items.join() }, call);
 }
 
 async function takeoversBefore(

@@ -27,7 +27,7 @@ interface Pair {
   /** It was a copy of the original up to `point`. */
   readonly promoted: Log & Range;
   readonly point: Offset;
-  /** The original's epochs that the copiers have stored; none below level 18. */
+  /** The original's epochs that the copiers have stored; none if they have stored none yet. */
   readonly epochs: readonly SourceEpoch[];
   readonly isCleaned: boolean;
 }

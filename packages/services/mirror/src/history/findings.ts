@@ -1,8 +1,6 @@
 /** What operators are told about the history of a copy. */
 
 import type { DoubtfulGap, MirrorDifference, SavedPartition } from '@moldau/proto';
-import type { Call, Clusters } from '../cluster/call.ts';
-import { hasMirrorRepairs, REPAIR_NEEDS_LEVEL } from '../cluster/level.ts';
 import { someNames } from '../cluster/some-names.ts';
 import { type ConfiguredTopic, configOf } from '../cluster/topics.ts';
 import type { Comparison } from './comparison.ts';
@@ -64,16 +62,9 @@ export function comparisonFindings(of: StoredLink, found: Comparison): Finding[]
   if (isStale && !isDoubtful) return [{ message, remedy: 'let a copier run, which saves the copy and makes it anew' }];
   const doubt = {
     message: `partition ${at.partition}: ${keepsRecords(found) ? 'the source has none of the offsets of the copy' : PASSED_TEXT}`,
-    remedy: 'let a copier run, which at level 18 of metadata.version saves the copy before it follows',
+    remedy: 'let a copier run, which saves the copy before it follows',
   };
   return isDoubtful ? [doubt] : [];
-}
-
-/** Returns what a copier below level 18 says about the doubtful copies that it has deleted. */
-export function unsavedFindings(partitions: readonly { readonly partition: number }[]): Finding[] {
-  const message = `${partitionsText(partitions)}: ${PASSED_TEXT}, and the copy has followed without saving its own`;
-  const remedy = 'find out whether the source had an unclean election, and restart the copier to end this report';
-  return partitions.length === 0 ? [] : [{ message, remedy }];
 }
 
 export function gapFindings(
@@ -84,16 +75,6 @@ export function gapFindings(
 ): Finding[] {
   const message = `the copy of ${partitionsText(gaps)} ${GAP_TEXT}`;
   return gaps.length === 0 ? [] : [{ message, remedy: isOrphan ? ORPHAN_REMEDY : `run ${repairCommand(name, topic)}` }];
-}
-
-/** Returns the gaps in the last report of a copier, by topic. Below level 18 nothing else has them. @throws MoldauError */
-export async function reportedGaps(
-  { target, name, store }: StoredLink & Pick<Clusters, 'target'>,
-  call: Call,
-): Promise<ReadonlyMap<string, readonly Finding[]>> {
-  const problems = (store.progress(name)?.problems ?? []).filter(({ message }) => message.includes(GAP_TEXT));
-  if (problems.length === 0 || (await hasMirrorRepairs(target, call))) return new Map();
-  return new Map(problems.map(({ topic, message }) => [topic, [{ message, remedy: REPAIR_NEEDS_LEVEL }]]));
 }
 
 /** Returns the saved topics that wait for an operator. */

@@ -1,4 +1,4 @@
-/** What a link stores about the history of each copy, from level 18 of `metadata.version`. */
+/** What a link stores about the history of each copy. */
 import type { LeaderEpoch, Offset } from '@moldau/base';
 import { CleanOffset, DoubtfulGap, SavedPartition, SourceEpoch } from '@moldau/proto';
 import type { CopyPartition } from '../cluster/mirror-calls.ts';

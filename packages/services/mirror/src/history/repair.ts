@@ -131,7 +131,7 @@ export async function savePartitions(
   const tails = await mapConcurrently(found, (each) => tailOf(target, each, call));
   for (const [id, own] of Map.groupBy(tails, ({ at }) => saved.get(at.partition)?.savedTopicId ?? '')) {
     const into = { unfinished: present(topics.get(id), 'the saved topic'), nextName };
-    await saveTails(target, { original: { ...topic, point }, tails: own, saved: into, keepsTopics: true }, call);
+    await saveTails(target, { original: { ...topic, point }, tails: own, saved: into }, call);
     const filled = own.filter(({ startOffset, endOffset }) => startOffset < endOffset);
     await mapConcurrently(filled, ({ at }) =>
       abortUndecided(target, { ...at, topic: into.unfinished.name, topicId: id }, call),

@@ -90,9 +90,9 @@ export async function listSavedTopics(
   return new Map(entries);
 }
 
-/** Whether the brokers cannot be relied on to apply the original's ACLs to its saved topic, so that it gets a denial. */
-export function needsDenial(point: FailoverPoint, { keepsTopics }: { readonly keepsTopics: boolean }): boolean {
-  return !keepsTopics || labelOf(point) !== point.topic;
+/** Whether the brokers cannot apply the original's ACLs to its saved topic, so that it gets a denial. */
+export function needsDenial(point: FailoverPoint): boolean {
+  return labelOf(point) !== point.topic;
 }
 
 /** Resolves when the saved topic has replicated the tails. It continues an earlier attempt. @throws MoldauError */
@@ -102,7 +102,6 @@ export async function saveTails(
     readonly original: Original;
     readonly tails: readonly Tail[];
     readonly saved: { readonly unfinished: Topic | undefined; readonly nextName: string };
-    readonly keepsTopics: boolean;
   },
   call: Call,
 ): Promise<void> {
@@ -113,7 +112,7 @@ export async function saveTails(
     saved.unfinished ?? (await createSavedTopic(target, original, { name: saved.nextName }, call));
   if (partitionCount < original.partitionCount)
     await target.admin().createPartitions([{ name, partitions: original.partitionCount }], call);
-  const isDenied = needsDenial(original.point, job);
+  const isDenied = needsDenial(original.point);
   if (isDenied) {
     const denial = { principal: ALL_USERS, permission: 'deny', operation: 'read', resourceType: 'topic' } as const;
     await unlessError('SECURITY_DISABLED', target.admin().createAcls([{ ...denial, resourceName: name }], call));

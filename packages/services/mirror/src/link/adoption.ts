@@ -1,7 +1,8 @@
 /**
- * Keeps a mirror's link and its record in agreement. The link is ahead if it is new, edited, or from an older version: the
+ * Keeps a mirror's link and its record in agreement. The link is ahead if it is new, edited, or from below level 18: the
  * record then adopts it. It is behind if a late write has undone a decision: the decided link is then stored again.
  */
+
 import { bytesEqual } from '@moldau/base';
 import type { Client } from '@moldau/client';
 import { isUnderWay } from '@moldau/metadata';
@@ -21,7 +22,7 @@ export async function controlOf(
 ): Promise<MirrorControl> {
   const control = await MirrorControl.open(target, store.link(name), call);
   // A new record ends the takeovers that have none, and no copier may run for a mirror that failed over before level 18.
-  if (control.isStored && control.state.phase === 'unspecified' && isWorking(store.link(name)))
+  if (control.state.phase === 'unspecified' && isWorking(store.link(name)))
     for (const other of store.linksFrom(store.link(name).sourceClusterId))
       if (other.state === 'failed-over') await controlOf({ target, store, name: other.name }, call);
   for (let attempts = 0; attempts < ATTEMPTS_MAX; attempts++) {

@@ -15,7 +15,6 @@ import { EARLIEST, LATEST, listOffsets, partsOf } from '@moldau/client/parts';
 import { MIRRORS_TOPIC } from '@moldau/metadata';
 import { type MessageCodec, MirrorLink, MirrorProgress } from '@moldau/proto';
 import { type Call, hasCode, mapConcurrently, withDeadline } from '../cluster/call.ts';
-import { hasMirrorRepairs } from '../cluster/level.ts';
 import { checkGuard } from './mirror-control.ts';
 import { type Condition, StoreContent } from './store-content.ts';
 
@@ -200,7 +199,7 @@ export class LinkStore {
 
   /**
    * Stores an entry unless somebody has written it since the last refresh, and reads the result. Returns the {@link version}
-   * that the entry has if this write counts. Below level 18, it always does.
+   * that the entry has if this write counts.
    *
    * @throws MoldauError
    */
@@ -260,8 +259,7 @@ export class LinkStore {
 
   async #putUnlessChanged(key: string, value: Uint8Array | null, call: Call): Promise<number> {
     const { readOffset, replacedOffset } = this.#content.conditionFor(key);
-    const condition = { [READ_OFFSET_HEADER]: String(readOffset), [REPLACED_OFFSET_HEADER]: String(replacedOffset) };
-    const headers = (await hasMirrorRepairs(this.#client, call)) ? condition : undefined;
+    const headers = { [READ_OFFSET_HEADER]: String(readOffset), [REPLACED_OFFSET_HEADER]: String(replacedOffset) };
     const offset = await this.#send({ key, value, headers }, call);
     await this.refresh(call);
     return offset;

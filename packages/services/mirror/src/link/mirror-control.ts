@@ -1,7 +1,7 @@
-import { randomUuid } from '@moldau/base';
+import { randomUuid, type UnaryMethod } from '@moldau/base';
 import { type Client, MoldauError } from '@moldau/client';
-import { delay, errorFromCall, LinkedAbortController, MIRROR_GUARD, partsOf } from '@moldau/client/parts';
-import { afterTransition, isUnderWay, NO_MIRROR_TARGET } from '@moldau/metadata';
+import { delay, LinkedAbortController, MIRROR_GUARD, partsOf } from '@moldau/client/parts';
+import { isUnderWay, NO_MIRROR_TARGET } from '@moldau/metadata';
 import {
   AlterMirrorRequest,
   AlterMirrorResponse,
@@ -13,7 +13,7 @@ import {
   MirrorTransition,
 } from '@moldau/proto';
 import { type Call, failureOf, hasCode } from '../cluster/call.ts';
-import { hasMirrorRecords } from '../cluster/level.ts';
+import { tooOldError } from '../cluster/too-old.ts';
 
 /** A runner gives a sign of life this often, and may be replaced after the second time. Safety depends on neither. */
 const RENEW_EVERY_MS = 1_500;
@@ -22,28 +22,23 @@ const WATCH_EVERY_MS = 200;
 
 type Named = Pick<MirrorLink, 'name' | 'sourceClusterId'>;
 
-/**
- * One process's view of a mirror's record in the target, which it changes by compare-and-set. Below level 18 of
- * `metadata.version` the record exists only here.
- */
+/** One process's view of a mirror's record in the target, which it changes by compare-and-set. */
 export class MirrorControl {
-  readonly isStored: boolean;
   readonly #client: Client;
   readonly #key: Pick<AlterMirrorRequest, 'name' | 'peerClusterId'>;
   readonly #runner: string;
   #last = AlterMirrorResponse.create({});
   #mayHaveBegun = false;
 
-  private constructor(client: Client, { name, sourceClusterId }: Named, isStored: boolean) {
+  private constructor(client: Client, { name, sourceClusterId }: Named) {
     this.#client = client;
     this.#key = { name, peerClusterId: sourceClusterId };
     this.#runner = randomUuid(partsOf(client).ports.random);
-    this.isStored = isStored;
   }
 
   /** @throws MoldauError */
   static async open(target: Client, link: Named, call: Call): Promise<MirrorControl> {
-    const control = new MirrorControl(target, link, await hasMirrorRecords(target, call));
+    const control = new MirrorControl(target, link);
     await control.refresh(call);
     return control;
   }
@@ -84,7 +79,7 @@ export class MirrorControl {
 
   /** Returns a call whose changes the target refuses after the next transition. */
   guarded(call: Call): Call {
-    return this.isStored ? { ...call, [MIRROR_GUARD]: { ...this.#key, turn: this.state.turn } } : call;
+    return { ...call, [MIRROR_GUARD]: { ...this.#key, turn: this.state.turn } };
   }
 
   /** Returns false if another process was faster. @throws MoldauError POLICY_VIOLATION if the event does not fit the phase */
@@ -167,22 +162,13 @@ export class MirrorControl {
   }
 
   async #ask(value: MirrorTransition | undefined, call: Call): Promise<void> {
-    const response = this.isStored
-      ? await alterMirror(this.#client, { ...this.#key, change: value && { kind: 'transition', value } }, call)
-      : this.#decideHere(value);
+    const response = await alterMirror(
+      this.#client,
+      { ...this.#key, change: value && { kind: 'transition', value } },
+      call,
+    );
     // The response to a renewal may arrive after a later one.
     if (response.metadataOffset >= this.#last.metadataOffset) this.#last = response;
-  }
-
-  #decideHere(asked: MirrorTransition | undefined): AlterMirrorResponse {
-    const nowMs = Math.floor(partsOf(this.#client).ports.clock.wallMs());
-    try {
-      const context = { ...this.#key, wallMs: nowMs, fenceGeneration: 0, announced: 0 };
-      const target = asked ? afterTransition(this.state, asked, context) : this.state;
-      return AlterMirrorResponse.create({ record: { ...this.#key, target }, nowMs });
-    } catch (error) {
-      throw errorFromCall(error);
-    }
   }
 }
 
@@ -204,30 +190,28 @@ export async function alterMirror(
   fields: Partial<AlterMirrorRequest>,
   call: Call,
 ): Promise<AlterMirrorResponse> {
-  const { calls, metadata } = partsOf(client);
   const request = AlterMirrorRequest.create(fields);
-  const response = await calls.any(
-    (channel, limits) => channel.call(MirrorApiService.alterMirror, request, limits),
-    call,
-  );
-  metadata.saw(response.metadataOffset);
+  const response = await askForRecord(client, MirrorApiService.alterMirror, request, call);
+  partsOf(client).metadata.saw(response.metadataOffset);
   return response;
 }
 
-/** Returns the record as a broker knows it; undefined below level 18. @throws MoldauError */
-export async function describeMirror(
-  target: Client,
-  link: Named,
-  call: Call,
-): Promise<AlterMirrorResponse | undefined> {
+/** Returns the record as a broker knows it. @throws MoldauError */
+export function describeMirror(target: Client, link: Named, call: Call): Promise<AlterMirrorResponse> {
   const request = { name: link.name, peerClusterId: link.sourceClusterId };
+  return askForRecord(target, MirrorApiService.describeMirror, request, call);
+}
+
+/** Commands and copiers ask for the record before they change anything, so this is where they refuse an old cluster. */
+async function askForRecord<Request>(
+  client: Client,
+  method: UnaryMethod<Request, AlterMirrorResponse>,
+  request: Request,
+  call: Call,
+): Promise<AlterMirrorResponse> {
   try {
-    return await partsOf(target).calls.any(
-      (channel, limits) => channel.call(MirrorApiService.describeMirror, request, limits),
-      call,
-    );
+    return await partsOf(client).calls.any((channel, limits) => channel.call(method, request, limits), call);
   } catch (error) {
-    if (hasCode(error, 'UNSUPPORTED_VERSION')) return undefined;
-    throw error;
+    throw hasCode(error, 'UNSUPPORTED_VERSION') ? tooOldError('this cluster') : error;
   }
 }

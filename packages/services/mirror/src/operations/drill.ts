@@ -10,7 +10,7 @@ import { type RecoveryPoint, recoveryPoints } from '../compare/recovery-points.t
 import { finalEnds, promoteTopic, stopTopics } from '../failover/promotion.ts';
 import { LinkStore } from '../link/link-store.ts';
 import { overtakenError } from '../link/mirror-control.ts';
-import { copyConfigs } from '../sync/topic-plan.ts';
+import { copyConfigs } from '../sync/topics/topic-plan.ts';
 import { statusOf } from './status.ts';
 
 /** Number of last offsets that a drill copies to its stand-in topic, as far as one read returns them. */

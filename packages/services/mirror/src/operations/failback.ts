@@ -3,15 +3,13 @@ import { type Client, MoldauError } from '@moldau/client';
 import { delay, partitionKey, partsOf } from '@moldau/client/parts';
 import { type FailoverPoint, type MirrorLink, MirrorProgress } from '@moldau/proto';
 import { type Call, type Clusters, mapConcurrently } from '../cluster/call.ts';
-import { hasFullMirrors, hasMirrorRepairs } from '../cluster/level.ts';
 import { describeMirrored, truncateMirrored } from '../cluster/mirror-calls.ts';
 import { configOf, isCompacted, partitionsOf, setConfigs, sourceTopics, targetTopics } from '../cluster/topics.ts';
 import { saveOldCopies } from '../failback/emptied-partitions.ts';
 import { handledTailWarnings } from '../failback/handled-tails.ts';
-import { finishRecreations, recreateTopic } from '../failback/recreation.ts';
 import { removalWarnings } from '../failback/removals.ts';
 import { survey } from '../failback/survey.ts';
-import { checkKept, type Means, revivalWarnings, topicWarnings } from '../failback/warnings.ts';
+import { topicWarnings } from '../failback/warnings.ts';
 import { finalEnds, stopTopics } from '../failover/promotion.ts';
 import { withFailback } from '../failover/reversal.ts';
 import { oldCopies, type StoredLink, savedSet } from '../history/history-entries.ts';
@@ -19,9 +17,11 @@ import { KEPT_OFFSETS, keptValue } from '../history/kept-records.ts';
 import { continuesSave, countSaved, listSavedTopics, type SavedRecords, saveTails } from '../history/saved-topics.ts';
 import type { Original, Tail } from '../history/tails.ts';
 import { LinkStore } from '../link/link-store.ts';
+import { describeMirror } from '../link/mirror-control.ts';
+import { finishRecreations } from '../old-formats/index.ts';
 import { STATE_SYNCS } from '../sync/state-syncs.ts';
-import { copyConfigs } from '../sync/topic-plan.ts';
-import { applyTopicPlan, compareTopics } from '../sync/topic-sync.ts';
+import { copyConfigs } from '../sync/topics/topic-plan.ts';
+import { applyTopicPlan, compareTopics } from '../sync/topics/topic-sync.ts';
 import { admitLink, checkClusters } from './links.ts';
 
 // In a failback the old source is the target, and the cluster that took over is the source. The configs of each topic say
@@ -39,7 +39,7 @@ export interface Surplus {
   readonly endOffset: number;
 }
 
-export interface FailbackPlan extends Means {
+export interface FailbackPlan {
   readonly link: MirrorLink;
   /** The store of the cluster that took over. */
   readonly oldStore: LinkStore;
@@ -63,11 +63,13 @@ interface FailbackCall extends Call {
 export async function planFailback(
   clusters: Clusters,
   wanted: Pick<MirrorLink, 'name' | 'sourceAddresses' | 'sourceProfile'>,
-  { acceptsLoss = false, ...call }: Call & { readonly acceptsLoss?: boolean | undefined },
+  call: Call,
 ): Promise<FailbackPlan> {
   const { source, target } = clusters;
   const { name } = wanted;
   const sourceClusterId = await checkClusters(clusters, call);
+  // Refuses an old cluster before the operator confirms the plan.
+  await describeMirror(target, { name, sourceClusterId }, call);
   const oldStore = await LinkStore.open(source, call);
   const old = oldStore.find(name);
   if (old?.state !== 'failed-over' || old.sourceClusterId !== (await target.admin().describeCluster(call)).clusterId) {
@@ -85,9 +87,6 @@ export async function planFailback(
         points: old.failoverPoints,
         topics: [],
         surplus: [],
-        keepsTopics: true,
-        keepsRecords: true,
-        acceptsLoss,
         taken: [],
         warnings: [],
       };
@@ -112,10 +111,7 @@ export async function planFailback(
   const promoted = new Set((await sourceTopics(source, link, call)).map(({ topicId }) => topicId));
   const points = agreedPoints(old).filter(({ topicId }) => promoted.has(topicId));
   const topics = (await listOriginals(target, { link, points }, call)).filter((topic) => stageOf(topic) !== 'copy');
-  const keepsTopics = await hasFullMirrors(target, call);
-  const means = { keepsTopics, keepsRecords: await hasMirrorRepairs(target, call), acceptsLoss };
   const found = await survey(clusters, { link, oldStore }, topics, call);
-  checkKept(found.topics, means);
   const tails = found.topics.flatMap((topic) => topic.tails);
   const surplus = tails.map(({ at: { topic, partition }, startOffset, endOffset }) => ({
     topic,
@@ -124,19 +120,12 @@ export async function planFailback(
     endOffset,
   }));
   const warnings = [
-    ...found.topics.flatMap((topic) => [...topicWarnings(topic, means)]),
+    ...found.topics.flatMap((topic) => [...topicWarnings(topic)]),
     ...found.warnings,
     ...(await handledTailWarnings(target, tails, call)),
     ...(await removalWarnings(clusters, { link, oldStore }, call)),
   ];
-  if (!means.keepsRecords) {
-    const revoked = await mapConcurrently(
-      STATE_SYNCS,
-      async (sync) => (await sync.revoked?.(clusters, { link, oldStore }, call)) ?? [],
-    );
-    warnings.push(...revivalWarnings(revoked.flat(), means));
-  }
-  return { link, oldStore, points, topics, surplus, ...means, warnings, taken: found.taken };
+  return { link, oldStore, points, topics, surplus, warnings, taken: found.taken };
 }
 
 /**
@@ -165,7 +154,7 @@ export async function failBack(
       await setConfigs(target, topics, ({ point }) => copyConfigs(link.name, point.topicId), call);
       await store.clear(link.name, call, ['saved']);
       await store.putProgress(link.name, reversedProgress(oldStore.progress(link.name), topics), call);
-      const reversal = { link, store, oldStore, points: await cutPoints(of, { ...plan, topics }, call) };
+      const reversal = { link, store, oldStore, points: await cutPoints(of, topics, call) };
       for (const sync of STATE_SYNCS) await sync.reverse?.(clusters, reversal, call);
       await store.putLink(link, call);
       // Soon, or a producer could create a new topic of the source as an ordinary one. The copier repeats and reports what fails.
@@ -248,14 +237,12 @@ async function closeOriginals(
 
 async function removeTails(of: Clusters & StoredLink, plan: FailbackPlan, call: Call): Promise<void> {
   const { target } = of;
-  const { keepsTopics, keepsRecords } = plan;
   const stopped = (await listOriginals(target, plan, call)).filter((topic) => stageOf(topic) !== 'copy');
   // Either cluster may have changed since the plan.
   const { topics } = await survey(of, plan, stopped, call);
-  checkKept(topics, plan);
   const keeping = topics
     .map(({ original, keptEnds }) => ({ ...original, value: keptValue(keptEnds) }))
-    .filter((topic) => keepsRecords && (topic.value ?? '') !== configOf(topic, KEPT_OFFSETS));
+    .filter((topic) => (topic.value ?? '') !== configOf(topic, KEPT_OFFSETS));
   await setConfigs(target, keeping, ({ value }) => ({ [KEPT_OFFSETS]: value }), call);
   const savedTopics = await listSavedTopics(target, plan.points, call);
   // One topic at a time, which bounds the batches in memory.
@@ -264,36 +251,26 @@ async function removeTails(of: Clusters & StoredLink, plan: FailbackPlan, call: 
     const { name } = original;
     const tails = surveyed.tails.filter(({ offset, endOffset }) => offset < endOffset);
     if (tails.length === 0) continue;
-    if (!keepsTopics && !plan.surplus.some(({ topic }) => topic === name)) {
-      const message = `topic ${name} got records meanwhile, so it must be deleted and copied again. The topics are read-only now: run failback again`;
-      throw new MoldauError('POLICY_VIOLATION', message);
-    }
     const { unfinished, nextName } = present(savedTopics.get(name), 'the saved topics of an original');
     const last = unfinished.at(-1);
     const saved = { unfinished: last && (await continuesSave(target, last, tails, call)) ? last : undefined, nextName };
-    await saveTails(target, { original, tails, saved, keepsTopics }, call);
+    await saveTails(target, { original, tails, saved }, call);
     // Any replica may have compacted earlier values away in favour of the tail, and only the source still has them.
     const isEmptied = isCompacted(original);
-    if (isEmptied && keepsRecords) await saveOldCopies(of, { ...surveyed, tails }, call);
+    if (isEmptied) await saveOldCopies(of, { ...surveyed, tails }, call);
     const remove = ({ at, offset, endOffset }: Tail): Promise<void> =>
       truncateMirrored(target, at, { offset: isEmptied ? 0 : offset, expectedEnd: endOffset }, call);
-    await (keepsTopics ? mapConcurrently(tails, remove) : recreateTopic(target, original, call));
+    await mapConcurrently(tails, remove);
   }
 }
 
 /** Returns the points, lowered to where tails were removed. A group beyond that would skip the records that come instead. */
-function cutPoints(
-  of: Clusters & StoredLink,
-  { topics, keepsTopics, keepsRecords }: FailbackPlan,
-  call: Call,
-): Promise<FailoverPoint[]> {
+function cutPoints(of: Clusters & StoredLink, topics: readonly Original[], call: Call): Promise<FailoverPoint[]> {
   return mapConcurrently(topics, async (topic) => {
     const olds = oldCopies(of, topic);
-    // Without an old copy, an emptied partition does not show where it was cut.
-    const ofEmpty = keepsRecords || (keepsTopics && !isCompacted(topic)) ? 0 : Infinity;
     const endOffsets = await mapConcurrently(partitionsOf(topic), async (at) => {
       const { endOffset } = await describeMirrored(of.target, at, call);
-      const cut = endOffset > 0 ? endOffset : (olds.get(at.partition)?.endOffset ?? ofEmpty);
+      const cut = endOffset > 0 ? endOffset : (olds.get(at.partition)?.endOffset ?? 0);
       return Math.min(topic.point.endOffsets[at.partition] ?? 0, cut);
     });
     return { ...topic.point, endOffsets };

@@ -12,8 +12,8 @@ import { isDecided, noteOutcome } from '../failover/outcome.ts';
 import { controlOf } from '../link/adoption.ts';
 import { LinkStore } from '../link/link-store.ts';
 import type { Runner } from '../link/move.ts';
-import { SCHEMAS_TOPIC } from '../sync/schema-ids.ts';
-import { importsSchemas } from '../sync/schema-sync.ts';
+import { SCHEMAS_TOPIC } from '../sync/schemas/schema-ids.ts';
+import { importsSchemas } from '../sync/schemas/schema-sync.ts';
 import { statusOf } from './status.ts';
 import { resolveStep, type Step } from './step.ts';
 

@@ -3,19 +3,17 @@ import { type Client, MoldauError } from '@moldau/client';
 import { MIRRORS_TOPIC, movesAll } from '@moldau/metadata';
 import { type MirrorDifference, MirrorLink } from '@moldau/proto';
 import type { Call, Clusters } from '../cluster/call.ts';
-import { requireFullMirrors } from '../cluster/level.ts';
 import { isWorking, selectsTopic } from '../cluster/link-scope.ts';
 import { isIdRejected } from '../cluster/mirror-calls.ts';
 import { namesOf, reservedTopicIn } from '../cluster/name-patterns.ts';
 import { configOf, isCopy, listCopies, listTopics, setConfigs, sourceTopics, targetTopics } from '../cluster/topics.ts';
 import { findDifferences } from '../compare/differences.ts';
-import { withdrawTakeovers } from '../failover/takeover.ts';
 import { controlOf, scopeOf } from '../link/adoption.ts';
 import { storeChange } from '../link/link-changes.ts';
 import { LinkStore } from '../link/link-store.ts';
-import { MirrorControl } from '../link/mirror-control.ts';
+import { describeMirror, MirrorControl } from '../link/mirror-control.ts';
 import { STATE_SYNCS } from '../sync/state-syncs.ts';
-import { applyTopicPlan, compareTopics } from '../sync/topic-sync.ts';
+import { applyTopicPlan, compareTopics } from '../sync/topics/topic-sync.ts';
 
 const NAME = /^[a-zA-Z0-9][a-zA-Z0-9-]{0,62}$/;
 const PATTERNS_MAX = 1_000;
@@ -84,7 +82,6 @@ export async function createLink(
   // This ends what an earlier mirror of the name has left, and refuses the later of two commands.
   if (!(await control.tryTo('delete', {}, call))) throw control.overtaken();
   await store.putLink(link, control.guarded(call));
-  if (!control.isStored) await withdrawTakeovers(target, store, link.sourceClusterId, call);
   await store.refresh(call);
   await controlOf({ target, store, name: link.name }, call);
   const [failure] = await applyTopicPlan(target, plan, call);
@@ -103,11 +100,9 @@ export async function newLink(clusters: Clusters, wanted: NewLink, call: Call): 
   return admitted;
 }
 
-/** Returns the link without the defaults that the target's level or the user's rights do not allow. @throws MoldauError */
+/** Returns the link without the defaults that the user's rights do not allow. @throws MoldauError */
 export async function admitLink(clusters: Clusters, wanted: MirrorLink, call: Call): Promise<MirrorLink> {
-  if (wanted.excludedTopics.length + wanted.excludedGroups.length > 0)
-    await requireFullMirrors(clusters.target, 'a mirror with exclusions', call);
-  let link = wanted;
+  let link: MirrorLink = { ...wanted, marksOffsets: true };
   for (const sync of STATE_SYNCS) link = (await sync.admit?.(clusters, link, call)) ?? link;
   return link;
 }
@@ -162,15 +157,17 @@ export async function checkClusters({ source, target }: Clusters, call: Call): P
   const { clusterId } = await source.admin().describeCluster(call);
   if (clusterId === (await target.admin().describeCluster(call)).clusterId)
     throw new MoldauError('INVALID_ARGUMENT', 'the source is this cluster itself: name another one');
-  // The controller says why if the cluster is too old, or has too few brokers.
+  // The controller says why if the cluster has too few brokers.
   const probe = { name: `${MIRRORS_TOPIC}-probe`, partitions: 1, configs: { 'mirror.state': 'mirroring' } };
   await target.admin().createTopics([probe], { ...call, validateOnly: true });
   return clusterId;
 }
 
-/** @throws MoldauError RESOURCE_NOT_FOUND */
+/** @throws MoldauError RESOURCE_NOT_FOUND; UNSUPPORTED_VERSION if the cluster is too old */
 export async function readLink(target: Client, name: string, call: Call): Promise<MirrorLink> {
-  return (await LinkStore.open(target, call)).link(name);
+  const link = (await LinkStore.open(target, call)).link(name);
+  await describeMirror(target, link, call);
+  return link;
 }
 
 /** Pauses or resumes a link, or sets its rate. Resuming also tries the topics with an error again. @throws MoldauError */
@@ -251,7 +248,6 @@ export async function deleteLink(
   if (validateOnly !== true) {
     if (!(await control.tryTo('delete', {}, call))) throw control.overtaken();
     await store.remove(name, call);
-    if (!control.isStored) await withdrawTakeovers(target, store, link.sourceClusterId, call);
   }
   return { isFenceDue };
 }
@@ -297,7 +293,7 @@ function checkNoFailbackRuns({ state, hasLapsed }: MirrorControl, name: string):
 function checkGranted(wanted: Partial<LinkScope>, admitted: MirrorLink): void {
   const [, flag] = SCOPE_FLAGS.find(([field]) => wanted[field] === true && !admitted[field]) ?? [];
   if (flag === undefined) return;
-  const message = `${flag} needs level 17 of metadata.version here, and more rights in both clusters: see moldau mirror check`;
+  const message = `${flag} needs more rights in both clusters: see moldau mirror check`;
   throw new MoldauError('POLICY_VIOLATION', message);
 }
 

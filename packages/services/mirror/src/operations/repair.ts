@@ -2,7 +2,6 @@ import { MoldauError } from '@moldau/client';
 import { matchesPattern, unmatchedPattern } from '@moldau/metadata';
 import type { Call, Clusters } from '../cluster/call.ts';
 import { findOrphans } from '../cluster/hidden-topics.ts';
-import { hasMirrorRepairs, REPAIR_NEEDS_LEVEL } from '../cluster/level.ts';
 import { unmoved } from '../cluster/link-scope.ts';
 import { type ConfiguredTopic, configOf, inSource, listCopies, setConfigs, sourceTopics } from '../cluster/topics.ts';
 import { finalEnds } from '../failover/promotion.ts';
@@ -47,8 +46,6 @@ export async function repairCopies(
   options: RepairOptions,
   call: Call,
 ): Promise<RepairedPartition[]> {
-  if (!(await hasMirrorRepairs(clusters.target, call)))
-    throw new MoldauError('UNSUPPORTED_VERSION', REPAIR_NEEDS_LEVEL);
   await using store = await LinkStore.open(clusters.target, call);
   const context = { ...clusters, ...options, store };
   const repaired: RepairedPartition[] = [];

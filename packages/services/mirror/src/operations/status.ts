@@ -42,12 +42,12 @@ export async function describeLinks(target: Client, name: string | undefined, ca
   return await mapConcurrently(name === undefined ? store.names() : [name], async (each) => {
     const status = statusOf(store, each, nowMs);
     const found = await describeMirror(target, status.link, call);
-    const ofRecord = (found?.record ? failoverProblems(found.record, found.nowMs) : []).map((it) => ({
+    const ofRecord = (found.record ? failoverProblems(found.record, found.nowMs) : []).map((it) => ({
       topic: '',
       message: `${it.summary}: ${it.nextStep}`,
     }));
-    const takeover = status.link.state === 'failed-over' ? takeoverText(each, found?.record) : undefined;
-    const phase = found?.record?.target?.phase;
+    const takeover = status.link.state === 'failed-over' ? takeoverText(each, found.record) : undefined;
+    const phase = found.record?.target?.phase;
     const isFailingOver = phase === 'handing-over' || phase === 'opening';
     return { ...status, takeover, isFailingOver, problems: [...ofRecord, ...status.problems] };
   });

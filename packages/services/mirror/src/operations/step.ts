@@ -2,7 +2,6 @@ import { type Client, MoldauError } from '@moldau/client';
 import { matchesPattern, unmatchedPattern } from '@moldau/metadata';
 import type { MirrorLink } from '@moldau/proto';
 import type { Call } from '../cluster/call.ts';
-import { requireFullMirrors } from '../cluster/level.ts';
 import { copiesGroup, isWorking, movedTopics } from '../cluster/link-scope.ts';
 import { listCopies } from '../cluster/topics.ts';
 
@@ -19,7 +18,6 @@ export interface Step {
  */
 export async function resolveStep(target: Client, link: MirrorLink, step: Step, call: Call): Promise<Step> {
   const invalid = (why: string): MoldauError => new MoldauError('INVALID_ARGUMENT', `nothing was failed over: ${why}`);
-  await requireFullMirrors(target, 'a failover of single topics or groups', call);
   if (!isWorking(link)) throw invalid(`mirror ${link.name} is ${link.state} as a whole`);
   if (step.topics.length + step.groups.length === 0) throw invalid('no topic and no group is named');
   const copies = (await listCopies(target, link, call)).map(({ name }) => name);

@@ -2,7 +2,7 @@ import type { FailoverPoint, MirrorDifference, MirrorLink, MirrorProblem } from 
 import type { Call, Clusters } from '../cluster/call.ts';
 import type { ConfiguredTopic } from '../cluster/topics.ts';
 import type { LinkStore } from '../link/link-store.ts';
-import type { AwaitedCommits } from './awaited-commits.ts';
+import type { AwaitedCommits } from './groups/awaited-commits.ts';
 
 /** Copies one kind of state besides topics, such as ACLs. Every method can be repeated, and throws MoldauError. */
 export interface StateSync {
@@ -20,8 +20,6 @@ export interface StateSync {
   check?(clusters: Clusters, of: { link: MirrorLink; asked: Partial<MirrorLink> }, call: Call): Promise<void>;
   /** Ends the failover of a whole link, planned or forced. The topics are writable, and the source may be gone. */
   finish?(clusters: Omit<Clusters, 'source'>, of: Finished, call: Call): Promise<void>;
-  /** Before a failback, names the rights that the old source has revoked after the last copy, and the new one still has. */
-  revoked?(clusters: Clusters, of: Pick<Reversal, 'link' | 'oldStore'>, call: Call): Promise<string[]>;
   /** Before a failback, names what the old source loses because the new one lacks it. */
   removed?(clusters: Clusters, of: Pick<Reversal, 'link' | 'oldStore'>, call: Call): Promise<string[]>;
   /** In a failback, makes the state of the old source follow the new one. The topics are read-only, and have no tail. */

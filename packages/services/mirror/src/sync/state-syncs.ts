@@ -1,14 +1,14 @@
-import { ACL_SYNC } from './acl-sync.ts';
-import { EPOCH_SYNC } from './epoch-sync.ts';
-import { GROUP_CONFIG_SYNC } from './group-config-sync.ts';
-import { GROUP_SYNC } from './group-sync.ts';
-import { HIDDEN_POSITIONS } from './hidden-positions.ts';
-import { QUEUE_SYNC } from './queue-sync.ts';
-import { QUOTA_SYNC } from './quota-sync.ts';
-import { RIGHTS_SYNC } from './rights-sync.ts';
-import { SCHEMA_SYNC } from './schema-sync.ts';
+import { GROUP_SYNC } from './groups/group-sync.ts';
+import { HIDDEN_POSITIONS } from './groups/hidden-positions.ts';
+import { QUEUE_SYNC } from './queues/queue-sync.ts';
+import { ACL_SYNC } from './rights/acl-sync.ts';
+import { RIGHTS_SYNC } from './rights/rights-sync.ts';
+import { USER_SYNC } from './rights/user-sync.ts';
+import { SCHEMA_SYNC } from './schemas/schema-sync.ts';
+import { GROUP_CONFIG_SYNC } from './settings/group-config-sync.ts';
+import { QUOTA_SYNC } from './settings/quota-sync.ts';
 import type { StateSync } from './state-sync.ts';
-import { USER_SYNC } from './user-sync.ts';
+import { EPOCH_SYNC } from './topics/epoch-sync.ts';
 
 /** All that a link copies besides topics. */
 export const STATE_SYNCS: readonly StateSync[] = [

@@ -2,9 +2,9 @@ import { MoldauError, string } from '@moldau/client';
 import { MirroredTeams, MirrorLink } from '@moldau/proto';
 import { expect, test, vi } from 'vitest';
 import { LinkStore } from '../../src/link/link-store.ts';
-import { KNOWN } from '../../src/sync/group-sync.ts';
-import { runItemRound } from '../../src/sync/item-round.ts';
-import { runUndisturbed } from '../../src/sync/undisturbed-round.ts';
+import { KNOWN } from '../../src/sync/groups/group-sync.ts';
+import { runItemRound } from '../../src/sync/rounds/item-round.ts';
+import { runUndisturbed } from '../../src/sync/rounds/undisturbed-round.ts';
 import { CALL, LINK, MirrorWorld, type Site } from './mirror-world.ts';
 import { staff } from './rights.ts';
 

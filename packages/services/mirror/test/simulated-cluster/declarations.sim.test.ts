@@ -1,5 +1,5 @@
-import { Admin, defineQueue, defineTopic, string } from '@moldau/client';
-import { expect, onTestFinished, test, vi } from 'vitest';
+import { defineQueue, defineTopic, string } from '@moldau/client';
+import { expect, test } from 'vitest';
 import { compareClusters, failBack, planFailback } from '../../src/index.ts';
 import { CALL, LINK, MirrorWorld, type Site, values } from './mirror-world.ts';
 
@@ -103,25 +103,6 @@ test('declarations: the jobs of a deleted queue do not return in the copy, and t
     expect(await differences(world)).toBe('');
     await world.failOver(true);
     expect(await work(world, west)).toEqual(['new']);
-  }));
-
-test('declarations: a target at level 17 gets the start as a state, and the rest is reported', () =>
-  MirrorWorld.run({}, async (world) => {
-    const { east, west } = world;
-    await east.client.ensureTopic(topic);
-    await east.send('t', ['history']);
-    await east.client.ensureQueue(QUEUE);
-    await east.send('t', ['waits']);
-    const levels = [{ name: 'metadata.version', level: 17 }];
-    const spy = vi.spyOn(Admin.prototype, 'describeFeatures').mockResolvedValue({ levels, nodes: [] });
-    onTestFinished(() => spy.mockRestore());
-    await world.link();
-    world.copier();
-    await world.sleep(8_000);
-    expect(await differences(world)).toContain('cannot store the declarations');
-    await world.failOver(false);
-    expect(world.notes.join()).toContain('cannot store the declarations');
-    expect(await work(world, west)).toEqual(['waits']);
   }));
 
 test('declarations: a rate limit holds through a failover', () =>

@@ -1,10 +1,9 @@
-import { Admin } from '@moldau/client';
 import { KeptShareState, MirrorGroupsApiService, type MirrorLink, ShareStateBatch } from '@moldau/proto';
 import { JOB_ID } from '@moldau/records';
-import { expect, onTestFinished, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import { listTopics } from '../../src/cluster/topics.ts';
 import { compareClusters } from '../../src/index.ts';
-import { targetQueues } from '../../src/sync/queue-states.ts';
+import { targetQueues } from '../../src/sync/queues/queue-states.ts';
 import { CALL, MirrorWorld, type Site, values } from './mirror-world.ts';
 
 const OF_TOPIC = { 'queue.groups': 'q', 'queue.max.bytes': '100000', 'queue.id.window.ms': '5000' };
@@ -59,25 +58,6 @@ test('declared queues: a promoted mirror drops the jobs whose ids its source has
     await world.expectEqual('t');
     await world.failOver(false);
     expect(await send(west, 'b')).toMatchObject({ offset: 1n, duplicate: true });
-  }));
-
-test('declared queues: a target below level 17 gets the records at once, and the configs after its upgrade', () =>
-  MirrorWorld.run({}, async (world) => {
-    await declare(world);
-    // A cluster of this version begins at level 17.
-    const levels = [{ name: 'metadata.version', level: 16 }];
-    const spy = vi.spyOn(Admin.prototype, 'describeFeatures').mockResolvedValue({ levels, nodes: [] });
-    onTestFinished(() => spy.mockRestore());
-    await world.link();
-    world.copier();
-    await world.expectEqual('t');
-    expect(await configsOf(world.west, 'topic')).toEqual({});
-    await world.until('it is reported', async () => (await world.problems()).includes('queue.groups'));
-    expect(await differences(world)).toMatch(/t: .*queue\.groups.*raise metadata\.version/);
-    expect(await differences(world)).toContain('configs of q are not copied');
-    spy.mockRestore();
-    await world.sleep(6_000);
-    expect(await configsOf(world.west, 'topic')).toEqual(OF_TOPIC);
   }));
 
 test('declared queues: the check names a queue whose group or schedules are left out', () =>

@@ -10,7 +10,6 @@ import {
   createLedger,
   losing,
   mirrored,
-  pretendLevel17,
   put,
   recordsOf,
   SAVED,
@@ -24,10 +23,10 @@ const EARLY = ['a=1', 'b=1', 'c=1'];
 const UNFENCED = { fences: false };
 const KEPT = 'mirror.kept.offsets';
 
-async function back(world: MirrorWorld, acceptsLoss = false, { from, to } = { from: world.west, to: world.east }) {
+async function back(world: MirrorWorld, { from, to } = { from: world.west, to: world.east }) {
   const clusters = world.clusters(from, to);
   const wanted = { name: LINK, sourceAddresses: from.kafka, sourceProfile: '' };
-  const plan = await planFailback(clusters, wanted, { ...CALL, acceptsLoss });
+  const plan = await planFailback(clusters, wanted, CALL);
   return { ...plan, saved: await failBack(clusters, plan, CALL) };
 }
 
@@ -145,28 +144,15 @@ describe('failback: early records that only the old source has', () => {
       expect([await world.east.range('t'), (await back(world)).warnings]).toEqual([[0, 4], warnings]);
     }),
   );
-
-  test('need a flag below level 18', () =>
-    MirrorWorld.run({}, async (world) => {
-      pretendLevel17();
-      await split(world, FOR_EVER);
-      await trim(world.west, 2n);
-      await expect(back(world)).rejects.toThrow('--accept-loss');
-      expect((await back(world, true)).warnings).toEqual([expect.stringContaining('will delete them')]);
-      expect(await world.east.config('t', KEPT)).toBeUndefined();
-    }));
 });
 
 describe('failback: the clusters differ below the failover point', () => {
   test.each([
-    [18, 'delete', ['x=1', 'y=1', 'z=1']],
-    [18, 'compact', ['x=1']],
-    [17, 'delete', ['x=1', 'y=1']],
-    [17, 'compact', ['x=1', 'y=1', 'z=1']],
-  ])('at level %i with the policy %s, it saves %j, which the old source got after a loss', (level, policy, late) =>
+    ['delete', ['x=1', 'y=1', 'z=1']],
+    ['compact', ['x=1']],
+  ])('with the policy %s, it saves %j, which the old source got after a loss', (policy, late) =>
     MirrorWorld.run({ brokers: 2 }, async (world) => {
       const { east } = world;
-      if (level === 17) pretendLevel17();
       const copier = await mirrored(world, EARLY, { 'cleanup.policy': policy });
       await losing(world, async () => {
         await put(east, 'd=1', 'e=1');
@@ -177,7 +163,7 @@ describe('failback: the clusters differ below the failover point', () => {
       await put(east, ...late);
       await east.admin.alterGroupOffsets('g', [{ topic: 't', partition: 0, offset: 4n }]);
       expect(await back(world)).toMatchObject({ surplus: [{ startOffset: 3 }], saved: [{ records: late.length }] });
-      if (level === 18) expect((await east.admin.describeGroup('g')).partitions[0]?.committedOffset).toBe(3n);
+      expect((await east.admin.describeGroup('g')).partitions[0]?.committedOffset).toBe(3n);
       expect([await recordsOf(east, SAVED), await copyBack(world)]).toEqual([late, [...EARLY, 'd=1', 'e=1']]);
     }),
   );
@@ -222,7 +208,7 @@ describe('failback: a compacted partition with a tail', () => {
       await back(world);
       await world.failOver(true, { from: west, to: east });
       expect(await recordsOf(east)).toEqual(['b=1', 'c=1']);
-      await back(world, false, { from: east, to: west });
+      await back(world, { from: east, to: west });
       world.copier('copier-again');
       await caughtUp(world);
       await world.sleep(12_000);

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { failBack, planFailback } from '../../src/index.ts';
-import { USER_SYNC } from '../../src/sync/user-sync.ts';
+import { USER_SYNC } from '../../src/sync/rights/user-sync.ts';
 import { CALL, LINK, MirrorWorld } from './mirror-world.ts';
 import { acl, setPassword, start, WIDE, WORLD } from './rights.ts';
 import { failbackWarnings, loseChange, startLink } from './rounds.ts';

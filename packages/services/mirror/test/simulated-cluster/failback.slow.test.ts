@@ -1,7 +1,7 @@
 import { present, randomInteger } from '@moldau/base';
-import { Admin, Client, MoldauError, type NewTopicSpec } from '@moldau/client';
+import { Client, MoldauError, type NewTopicSpec } from '@moldau/client';
 import { sampled } from '@moldau/sim-host/test-tier';
-import { expect, onTestFinished, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import { truncateMirrored } from '../../src/cluster/mirror-calls.ts';
 import { failBack, planFailback } from '../../src/index.ts';
 import { CALL, LINK, MirrorWorld, type Site, values } from './mirror-world.ts';
@@ -313,26 +313,22 @@ test('failback: only those who may read the original now may read the saved reco
   });
 });
 
-test('failback: below level 17 it saves first, and creates the topic again as it was, also after an interruption', () =>
-  MirrorWorld.run({ brokers: 3, superUsers: ADMINS }, async (world) => {
-    const { east } = world;
-    onTestFinished(() => void vi.restoreAllMocks());
-    vi.spyOn(Admin.prototype, 'describeFeatures').mockRejectedValue(new MoldauError('UNSUPPORTED_VERSION', 'old'));
+test('failback: it creates a topic again from the template that an interruption below level 17 has left', () =>
+  MirrorWorld.run({ brokers: 3 }, async (world) => {
+    const { east, west } = world;
     await begin(world, { replicationFactor: 2, configs: { 'min.insync.replicas': '1' } });
-    await east.admin.createAcls([{ ...READ, principal: 'User:ann', resourceName: '*' }]);
-    await splitInTransaction(world);
+    await split(world);
     const { replicas, configs } = await shapeOf(east);
-    expect((await plan(world)).warnings[0]).toContain('is deleted and copied again');
-    vi.spyOn(Admin.prototype, 'deleteTopics').mockImplementationOnce(async (names) => {
-      await east.admin.deleteTopics(names);
-      throw new Error('interrupted');
-    });
-    await expect(back(world)).rejects.toThrow('interrupted');
-    expect(await back(world)).toMatchObject([{ records: 3 }]);
-    expect([await east.read(SAVED), await copyBack(world)]).toEqual([ONLY_EAST, OF_WEST]);
+    const { topicId } = await shapeOf(west);
+    const copy = { 'mirror.state': 'stopped', 'mirror.link': LINK, 'mirror.source.topic.id': topicId };
+    const assignments = replicas.map((brokerIds, partition) => ({ partition, brokerIds }));
+    const template = { name: '__failback.0.t', assignments, configs: { ...copy, 'min.insync.replicas': '1' } };
+    await east.admin.createTopics([template]);
+    await east.admin.deleteTopics(['t']);
+    await back(world);
+    expect(await copyBack(world)).toEqual(['0 a0', '1 a1', '3 b']);
     expect(await shapeOf(east)).toMatchObject({ replicas, configs });
-    expect(await mayRead(east, 'ann')).toBe(false);
-    expect(await east.admin.listTopics()).not.toContain('__failback.0.t');
+    expect(await east.admin.listTopics()).not.toContain(template.name);
   }));
 
 test('failback: brokers remove only whole batches of a stopped copy, up to the end that the caller knows', () =>

@@ -1,14 +1,13 @@
-import { Admin } from '@moldau/client';
-import { expect, onTestFinished, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import { inSource, listCopies } from '../../src/cluster/topics.ts';
 import { LinkStore } from '../../src/link/link-store.ts';
-import { ACL_SYNC } from '../../src/sync/acl-sync.ts';
-import { syncDeclarations } from '../../src/sync/declaration-sync.ts';
-import { offsetsOf } from '../../src/sync/group-commits.ts';
-import { GROUP_CONFIG_SYNC } from '../../src/sync/group-config-sync.ts';
-import { GROUP_SYNC, KNOWN } from '../../src/sync/group-sync.ts';
-import { QUOTA_SYNC } from '../../src/sync/quota-sync.ts';
-import { USER_SYNC } from '../../src/sync/user-sync.ts';
+import { offsetsOf } from '../../src/sync/groups/group-commits.ts';
+import { GROUP_SYNC, KNOWN } from '../../src/sync/groups/group-sync.ts';
+import { syncDeclarations } from '../../src/sync/queues/declaration-sync.ts';
+import { ACL_SYNC } from '../../src/sync/rights/acl-sync.ts';
+import { USER_SYNC } from '../../src/sync/rights/user-sync.ts';
+import { GROUP_CONFIG_SYNC } from '../../src/sync/settings/group-config-sync.ts';
+import { QUOTA_SYNC } from '../../src/sync/settings/quota-sync.ts';
 import { CALL, LINK, MirrorWorld, type Site } from './mirror-world.ts';
 import { acl, mayRead, OF_TEAM, setPassword, staff, WORLD } from './rights.ts';
 import { failbackWarnings, loseChange, roundOf, runRound, startLink } from './rounds.ts';
@@ -107,29 +106,6 @@ test.each(KINDS)(
         await world.sleep(100);
         await runRound(world, sync);
         expect(await list(world.west), `after a return before request ${nth}`).toEqual([]);
-      }
-    }),
-);
-
-test.each(KINDS)(
-  'frozen round: below level 18, $kind that it sets after their removal still follow the source',
-  ({ sync, add, remove, list }) =>
-    MirrorWorld.run(WORLD, async (world) => {
-      const levels = [{ name: 'metadata.version', level: 17 }];
-      const spy = vi.spyOn(Admin.prototype, 'describeFeatures').mockResolvedValue({ levels, nodes: [] });
-      onTestFinished(() => spy.mockRestore());
-      await startLink(world);
-      for (let nth = 1, requests = 0; requests >= nth - 1; nth++) {
-        await add(world.east, 'a');
-        requests = 0;
-        await runRound(world, sync, async () => {
-          if (++requests !== nth) return;
-          await remove(world.east, 'a');
-          await runRound(world, sync);
-        });
-        if (requests < nth) await remove(world.east, 'a');
-        await runRound(world, sync);
-        expect(await list(world.west), `after a stall before request ${nth}`).toEqual([]);
       }
     }),
 );

@@ -4,10 +4,11 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import { listCopies, listTopics } from '../../src/cluster/topics.ts';
 import { compareClusters, editLink, failBack, planFailback } from '../../src/index.ts';
 import { LinkStore } from '../../src/link/link-store.ts';
-import { GROUP_SYNC } from '../../src/sync/group-sync.ts';
-import { sourceQueues } from '../../src/sync/queue-states.ts';
-import { QUEUE_SYNC } from '../../src/sync/queue-sync.ts';
+import { GROUP_SYNC } from '../../src/sync/groups/group-sync.ts';
+import { sourceQueues } from '../../src/sync/queues/queue-states.ts';
+import { QUEUE_SYNC } from '../../src/sync/queues/queue-sync.ts';
 import { CALL, LINK, MirrorWorld, type Site, values } from './mirror-world.ts';
+import { storeUnmarked } from './old-data.ts';
 
 const GROUP = { topics: ['t'], group: 'g', autoCommit: false, value: string() };
 
@@ -158,20 +159,15 @@ test('mirrored groups: a group and a queue follow after their topic has moved, a
 test('mirrored groups: a mirror from below level 17 spares the commits of consumers, and goes on after the upgrade', () =>
   MirrorWorld.run({}, async (world) => {
     const { east, west } = world;
-    // A cluster of this version begins at level 17.
-    const levels = [{ name: 'metadata.version', level: 16 }];
-    const spy = vi.spyOn(Admin.prototype, 'describeFeatures').mockResolvedValue({ levels, nodes: [] });
-    onTestFinished(() => spy.mockRestore());
     await start(world);
+    await world.expectEqual('t');
     const follow = async (offset: number): Promise<number[]> => {
       for (const group of ['g', 'h']) await commit(east, offset, group);
       await world.sleep(2_500);
       return [await committed(west), await committed(west, 'h')];
     };
-    expect(await follow(1)).toEqual([1, 1]);
     await consumeTo(west, 6);
-    expect(await follow(2)).toEqual([6, 2]);
-    spy.mockRestore();
+    await storeUnmarked(world, 'h', 't', 2n);
     expect(await follow(3)).toEqual([6, 3]);
     await commit(west, 0, 'h');
     expect(await follow(4)).toEqual([6, 0]);

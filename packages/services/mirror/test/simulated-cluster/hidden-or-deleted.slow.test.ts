@@ -1,5 +1,5 @@
 import { errorNumber } from '@moldau/base';
-import { type Acl, Admin, type Client } from '@moldau/client';
+import type { Acl, Client } from '@moldau/client';
 import { partsOf } from '@moldau/client/parts';
 import type { MetadataResponse } from '@moldau/proto';
 import { describe, expect, test, vi } from 'vitest';
@@ -7,6 +7,7 @@ import { Copier, changeLink, compareClusters, deleteLink, editLink, failOver, op
 import { LinkStore } from '../../src/link/link-store.ts';
 import { caughtUp, check, createLedger, losing, mirrored, put, repair, reported } from './ledger.ts';
 import { CALL, LINK, MirrorWorld, Site, type WorldOptions } from './mirror-world.ts';
+import { storeUnmarked } from './old-data.ts';
 
 const WORLD: WorldOptions = {
   brokers: 2,
@@ -307,12 +308,10 @@ describe('a topic that is listed with an error', () => {
       expect(await copiedOffsets(world)).toEqual([]);
     }));
 
-  test('gets new offsets after the level of the target was raised meanwhile', () =>
+  test('gets new offsets in place of those without a mark', () =>
     MirrorWorld.run({}, async (world) => {
-      using oldLevel = vi.spyOn(Admin.prototype, 'describeFeatures');
-      oldLevel.mockResolvedValue({ levels: [{ name: 'metadata.version', level: 16 }], nodes: [] });
       await using copier = await failingLater(world);
-      oldLevel.mockRestore();
+      await storeUnmarked(world, 'g', 't', 0n);
       await world.sleep(10_000);
       await world.east.admin.alterGroupOffsets('g', [{ topic: 't', partition: 0, offset: 1n }]);
       copier.endError();
@@ -355,12 +354,10 @@ describe('a topic that the source hides for a while', () => {
       expect(await copiedOffsets(world)).toEqual([]);
     }));
 
-  test('gets new offsets after the level of the target was raised meanwhile', () =>
+  test('gets new offsets in place of those without a mark', () =>
     MirrorWorld.run(WORLD, async (world) => {
-      using oldLevel = vi.spyOn(Admin.prototype, 'describeFeatures');
-      oldLevel.mockResolvedValue({ levels: [{ name: 'metadata.version', level: 16 }], nodes: [] });
       await hideWithCopiedOffset(world);
-      oldLevel.mockRestore();
+      await storeUnmarked(world, 'g', 't', 0n);
       await world.sleep(10_000);
       await world.east.admin.deleteAcls([RESERVATION]);
       await world.sleep(1_000);
@@ -392,15 +389,13 @@ describe('a topic that is deleted in the source', () => {
       await world.failOver(false);
     }));
 
-  test('needs no right on its copy when the level of the target is raised', () =>
+  test('needs no right on its copy when old offsets are marked', () =>
     MirrorWorld.run(WORLD, async (world) => {
-      using oldLevel = vi.spyOn(Admin.prototype, 'describeFeatures');
-      oldLevel.mockResolvedValue({ levels: [{ name: 'metadata.version', level: 16 }], nodes: [] });
       await deleteWithCopiedOffset(world, 'u');
       const forAll = { ...RESERVATION, principal: 'User:*' };
       await world.west.admin.createAcls([forAll, { ...forAll, permission: 'deny', operation: 'read' }]);
       await world.sleep(1_000);
-      oldLevel.mockRestore();
+      await storeUnmarked(world, 'g', 'u', 0n);
       await world.sleep(10_000);
       await world.east.admin.alterGroupOffsets('g', [{ topic: 'u', partition: 0, offset: 1n }]);
       await world.sleep(30_000);

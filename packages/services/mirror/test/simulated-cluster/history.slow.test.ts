@@ -13,7 +13,6 @@ import {
   createLedger,
   losing,
   mirrored,
-  pretendLevel17,
   put,
   recordOf,
   recordsOf,
@@ -24,6 +23,7 @@ import {
   tableOf,
 } from './ledger.ts';
 import { CALL, LINK, MirrorWorld, values } from './mirror-world.ts';
+import { removeHistory } from './old-data.ts';
 
 async function reverse(world: MirrorWorld): Promise<void> {
   const { east, west } = world;
@@ -205,9 +205,8 @@ describe('a source that has dropped tombstones and markers', () => {
       await expect(world.failOver(false, { from: world.west, to: world.east })).rejects.toThrow('delete.retention.ms');
     }));
 
-  test.each([17, 18])('at level %i, a source that does not tell is judged by time, until a repair', (level) =>
+  test('a source that does not tell is judged by time, until a repair', () =>
     MirrorWorld.run({}, async (world) => {
-      const spy = level === 17 ? pretendLevel17() : undefined;
       hidePurges();
       const copier = await mirrored(world, ['ann=1', 'bob=1']);
       await world.sleep(2_000);
@@ -218,13 +217,11 @@ describe('a source that has dropped tombstones and markers', () => {
       await reported(world, /longer than delete.retention.ms/);
       await expect(world.failOver(false)).rejects.toThrow(/may have deleted keys.*--accept-loss/);
       expect(await check(world)).toContain('may have deleted keys');
-      spy?.mockRestore();
       await world.sleep(7_000);
       expect(await repair(world)).toMatchObject([{ reason: 'may have missed deletions' }]);
       await world.failOver(false);
       expect(await tableOf(world.west)).toEqual(['ann=1']);
-    }),
-  );
+    }));
 
   /** Leaves a throttled copier in the middle of a new copy. */
   async function halfCopied(world: MirrorWorld) {
@@ -275,14 +272,14 @@ describe('a source that has dropped tombstones and markers', () => {
     }));
 });
 
-test('mirror history: nothing is stored below level 18, and such a copy goes on after the upgrade', () =>
+test('mirror history: a copy from below level 18 gets its history, which goes with its topic', () =>
   MirrorWorld.run({}, async (world) => {
     const stored = async (): Promise<number> => (await LinkStore.open(world.west.client, CALL)).memberKeys(LINK).size;
-    const spy = pretendLevel17();
-    await mirrored(world, ['ann=1']);
-    await expect(repair(world)).rejects.toThrow('level 18');
+    const copier = await mirrored(world, ['ann=1']);
+    copier.kill();
+    await removeHistory(world);
     expect(await stored()).toBe(0);
-    spy.mockRestore();
+    copier.start();
     await world.sleep(10_000);
     expect([await stored(), await savedTopics(world.west), await world.problems()]).toEqual([1, [], '']);
 

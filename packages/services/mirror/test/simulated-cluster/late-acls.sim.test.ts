@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { ACL_SYNC } from '../../src/sync/acl-sync.ts';
+import { ACL_SYNC } from '../../src/sync/rights/acl-sync.ts';
 import { MirrorWorld } from './mirror-world.ts';
 import { acl, mayRead, WIDE, WORLD } from './rights.ts';
 import { loseChange, runRound, startLink } from './rounds.ts';

@@ -1,6 +1,5 @@
 import { present } from '@moldau/base';
-import { Admin, string } from '@moldau/client';
-import { onTestFinished, vi } from 'vitest';
+import { string } from '@moldau/client';
 import { listCopies } from '../../src/cluster/topics.ts';
 import { compareClusters, type NewLink, repairCopies } from '../../src/index.ts';
 import { LinkStore } from '../../src/link/link-store.ts';
@@ -106,13 +105,6 @@ export async function mirrored(
   const copier = world.copier();
   await caughtUp(world);
   return copier;
-}
-
-export function pretendLevel17() {
-  const levels = [{ name: 'metadata.version', level: 17 }];
-  const spy = vi.spyOn(Admin.prototype, 'describeFeatures').mockResolvedValue({ levels, nodes: [] });
-  onTestFinished(() => spy.mockRestore());
-  return spy;
 }
 
 /** Returns a round of a new copier, before it has compared the logs. */

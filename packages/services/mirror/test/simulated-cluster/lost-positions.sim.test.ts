@@ -1,8 +1,8 @@
 import { string } from '@moldau/client';
 import { expect, test } from 'vitest';
 import { editLink } from '../../src/index.ts';
-import { offsetsOf } from '../../src/sync/group-commits.ts';
-import { GROUP_SYNC } from '../../src/sync/group-sync.ts';
+import { offsetsOf } from '../../src/sync/groups/group-commits.ts';
+import { GROUP_SYNC } from '../../src/sync/groups/group-sync.ts';
 import { caughtUp, earlyRound, losing, mirrored, put, repair, reported } from './ledger.ts';
 import { CALL, LINK, MirrorWorld, type Site } from './mirror-world.ts';
 import { withBucket } from './site-bucket.ts';

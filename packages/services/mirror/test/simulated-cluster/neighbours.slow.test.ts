@@ -1,4 +1,5 @@
 /** Failovers beside other mirrors, older sources and unfinished commands. */
+
 import { Client, MoldauError } from '@moldau/client';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { SourceRecord } from '../../src/failover/source-record.ts';
@@ -13,8 +14,9 @@ import {
   readLink,
 } from '../../src/index.ts';
 import { LinkStore } from '../../src/link/link-store.ts';
-import { mirrored, pretendLevel17, put, recordsOf } from './ledger.ts';
+import { mirrored, put, recordsOf } from './ledger.ts';
 import { CALL, LINK, MirrorWorld, Site } from './mirror-world.ts';
+import { storeOldLink } from './old-data.ts';
 
 const FAILURE = new MoldauError('TIMED_OUT', 'no response');
 
@@ -29,15 +31,17 @@ async function chosenSite({ ports, east, west }: MirrorWorld): Promise<string> {
   return clusterId === (await east.admin.describeCluster()).clusterId ? 'east' : 'west';
 }
 
-test.each(['17', '18', 'raised'])(
+test.each(['with a record', 'without a record'])(
   'failover: a takeover outlasts a further mirror, until its own is deleted: %s',
-  (level) =>
+  (link) =>
     run(async (world) => {
-      if (level !== '18') pretendLevel17();
-      await world.east.admin.createTopics(['t', 'forgotten'].map((name) => ({ name, partitions: 1 })));
-      await world.link({ topics: ['t'] });
-      await world.failOver(true);
-      if (level === 'raised') vi.restoreAllMocks();
+      await world.east.admin.createTopics([{ name: 'forgotten', partitions: 1 }]);
+      if (link === 'without a record') await storeOldLink(world, { state: 'failed-over', topics: ['t'], moved: ['t'] });
+      else {
+        await world.east.admin.createTopics([{ name: 't', partitions: 1 }]);
+        await world.link({ topics: ['t'] });
+        await world.failOver(true);
+      }
       await world.link({ name: 'rest', topics: ['forgotten'] });
       expect(await chosenSite(world)).toBe('west');
       const rest = await readLink(world.west.client, 'rest', CALL);

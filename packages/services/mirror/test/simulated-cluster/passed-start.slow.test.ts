@@ -11,7 +11,6 @@ import {
   createLedger,
   losing,
   mirrored,
-  pretendLevel17,
   put,
   recordsOf,
   repair,
@@ -176,17 +175,6 @@ describe('a log start that has passed lost records', () => {
       expect(await check(world)).toContain(`${SAVED} has an earlier copy`);
       expect(await recordsOf(west, SAVED)).toEqual(['ann=1', 'bob=1']);
     }));
-
-  test('below level 18 nothing is saved, and the status says so', () =>
-    run(async (world) => {
-      pretendLevel17();
-      const copier = await diverged(world);
-      await deleteBefore(world, 3);
-      copier.start();
-      await world.expectEqual('t');
-      await reported(world, /may have lost.*without saving/);
-      expect(await savedTopics(world.west)).toEqual([]);
-    }));
 });
 
 describe('a log start in a source whose bucket has the earlier epochs', () => {
@@ -253,13 +241,8 @@ describe('a log start that has passed a copy without a loss', () => {
 });
 
 describe('a log start that overtakes the first copy of a source whose leader had changed before', () => {
-  test.each([
-    ['a running copier', 17],
-    ['a running copier', 18],
-    ['a restarted copier', 18],
-  ])('%s at level %i reports nothing', (which, level) =>
+  test.each(['a running copier', 'a restarted copier'])('%s reports nothing', (which) =>
     run(async (world) => {
-      if (level === 17) pretendLevel17();
       await createLedger(world, {});
       await put(world.east, ...values('k', 30).map((key) => `${key}=${'v'.repeat(40_000)}`));
       await changeLeader(world);

@@ -4,7 +4,7 @@ import { MirroredGroups } from '@moldau/proto';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { listTopics, setConfigs } from '../../src/cluster/topics.ts';
 import { compareClusters, editLink, failBack, planFailback } from '../../src/index.ts';
-import { offsetsOf } from '../../src/sync/group-commits.ts';
+import { offsetsOf } from '../../src/sync/groups/group-commits.ts';
 import { CALL, LINK, MirrorWorld, type Site } from './mirror-world.ts';
 
 async function fill({ east }: MirrorWorld, configs = {}): Promise<void> {

@@ -1,6 +1,5 @@
 import { Client, string } from '@moldau/client';
 import { expect, test } from 'vitest';
-import { pretendLevel17 } from './ledger.ts';
 import { MirrorWorld, values } from './mirror-world.ts';
 
 const CONFIGS = { 'queue.groups': 'q', 'queue.id.window.ms': '1000', 'retention.ms': '1000', 'segment.bytes': '4096' };
@@ -43,7 +42,7 @@ test('declared queue: a client with a standby does not take a full queue for a c
     await expect(producer.send('t', { value: 'second' })).rejects.toMatchObject({ code: 'QUEUE_FULL' });
   }));
 
-test('declared queue: many retries keep their attempts in a failover, and a target below level 18 is reported', () =>
+test('declared queue: many retries keep their attempts in a failover', () =>
   MirrorWorld.run({}, async (world) => {
     const { east, west } = world;
     await east.admin.createTopics([{ name: 't', partitions: 1, configs: { 'queue.groups': 'q' } }]);
@@ -59,12 +58,9 @@ test('declared queue: many retries keep their attempts in a failover, and a targ
     const query = { group: 'q', topic: 't', limit: 200 };
     const { jobs } = await east.admin.listJobs(query);
     expect(jobs).toHaveLength(150);
-    const level = pretendLevel17();
     await world.link({ copiesQueues: true });
     world.copier();
-    await world.until('it is reported', async () => (await world.problems()).includes('may run early here'));
-    level.mockRestore();
-    await world.until('the report ends', async () => (await world.problems()) === '');
+    await world.sleep(5_000);
     await world.failOver(false);
     expect((await west.admin.listJobs(query)).jobs).toEqual(jobs);
   }));

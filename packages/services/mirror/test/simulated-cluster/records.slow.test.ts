@@ -17,8 +17,9 @@ import {
 } from '../../src/index.ts';
 import { LinkStore } from '../../src/link/link-store.ts';
 import { MirrorControl } from '../../src/link/mirror-control.ts';
-import { guardedCall } from '../../src/sync/guarded-call.ts';
+import { guardedCall } from '../../src/sync/rounds/guarded-call.ts';
 import { CALL, LINK, MirrorWorld, type Site } from './mirror-world.ts';
+import { storeOldLink } from './old-data.ts';
 
 const UNSET = [{ type: 'topic', name: 't', setting: 'mirror.state', value: undefined }] as const;
 const ANYONE = { principal: 'User:ANONYMOUS', resourceType: 'topic', resourceName: '*', operation: 'all' } as const;
@@ -72,13 +73,6 @@ async function killFailover(world: MirrorWorld, timeoutMs: number): Promise<void
 function reversal(world: MirrorWorld) {
   const wanted = { name: LINK, sourceAddresses: world.west.kafka, sourceProfile: '' };
   return planFailback(world.clusters(world.west, world.east), wanted, CALL);
-}
-
-function atLevel17(): { mockRestore(): void } {
-  const levels = [{ name: 'metadata.version', level: 17 }];
-  const spy = vi.spyOn(Admin.prototype, 'describeFeatures').mockResolvedValue({ levels, nodes: [] });
-  onTestFinished(() => spy.mockRestore());
-  return spy;
 }
 
 test('failover record: nothing but its owner lifts a fence, which also holds for new topics and partitions', () =>
@@ -157,10 +151,9 @@ test('failover record: the old source is a problem until it returns and is fence
     expect([await writable(world), await writable(world, 'u')]).toEqual([['west'], ['east', 'west']]);
   }));
 
-test.each([17, 18])('failover record: at level %i a new mirror ends an old takeover', (level) =>
+test('failover record: a new mirror ends an old takeover', () =>
   MirrorWorld.run({}, async (world) => {
     const { east, west } = world;
-    if (level === 17) atLevel17();
     await start(world, { topics: ['t'] });
     await world.failOver(false);
     await deleteLink(west.client, LINK, CALL);
@@ -168,8 +161,7 @@ test.each([17, 18])('failover record: at level %i a new mirror ends an old takeo
     await using client = new Client(world.ports, { bootstrap: east.grpc, standby: west.grpc });
     await client.producer({ value: string() }).send('u', { value: 'home' });
     expect([await east.read('u'), await writable(world)]).toEqual([['0 home'], ['west']]);
-  }),
-);
+  }));
 
 test('failover record: late commands, late steps and a late write of the link change nothing', () =>
   MirrorWorld.run({}, async (world) => {
@@ -236,16 +228,13 @@ test('failover record: mirrors of one name in both directions fail over on their
 test.each(['active', 'step', 'failing-over', 'failed-over'] as const)('failover record: a link migrates: %s', (state) =>
   MirrorWorld.run({}, async (world) => {
     const { east, west } = world;
-    const level = atLevel17();
-    await start(world);
-    await using store = await LinkStore.open(west.client, CALL);
-    if (state === 'step') await world.failOver(false, { step: { topics: ['t'], groups: [] } });
-    if (state === 'failing-over') await store.updateLink(LINK, () => ({ state, generation: 7 }), CALL);
-    if (state === 'failed-over') await world.failOver(false);
-    level.mockRestore();
+    const moved = { active: [], step: ['t'], 'failing-over': [], 'failed-over': ['t', 'u'] }[state];
+    await storeOldLink(world, { state: state === 'step' ? 'active' : state, topics: ['t', 'u'], moved });
+    world.copier();
+    await world.sleep(2_000);
     await world.failOver(state === 'failing-over');
     await failBack(world.clusters(west, east), await reversal(world), CALL);
-    expect(await writable(world)).toEqual(['west']);
+    expect([await writable(world), await east.config('t', 'mirror.closed.groups')]).toEqual([['west'], undefined]);
     await world.failOver(true, { from: west, to: east });
     expect([await writable(world), await writable(world, 'u')]).toEqual([['east'], ['east']]);
   }),

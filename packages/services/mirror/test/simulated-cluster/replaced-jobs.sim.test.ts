@@ -1,9 +1,10 @@
 import { present } from '@moldau/base';
 import { string } from '@moldau/client';
 import { expect, test } from 'vitest';
-import { QUEUE_SYNC } from '../../src/sync/queue-sync.ts';
-import { caughtUp, earlyRound, losing, mirrored, pretendLevel17, put, repair, reported } from './ledger.ts';
+import { QUEUE_SYNC } from '../../src/sync/queues/queue-sync.ts';
+import { caughtUp, earlyRound, losing, mirrored, put, repair, reported } from './ledger.ts';
 import { CALL, MirrorWorld, type Site } from './mirror-world.ts';
+import { removeHistory } from './old-data.ts';
 
 async function work(world: MirrorWorld, { client }: Site, ms = 5_000): Promise<unknown[]> {
   const jobs: unknown[] = [];
@@ -131,28 +132,24 @@ test.each([
   }),
 );
 
-test.each([false, true])(
-  'a kept copy from level 17: a new copier does not move its queue back (raised: %s)',
-  (isRaised) =>
-    MirrorWorld.run({ brokers: 2 }, async (world) => {
-      const { west } = world;
-      const level = pretendLevel17();
-      const copier = await begin(world);
-      await losing(world, async () => {
-        await finishTwoJobs(world);
-        copier.kill();
-      });
-      if (isRaised) level.mockRestore();
-      await world.sleep(8_000);
-      const round = await earlyRound(world);
-      expect(await QUEUE_SYNC.copy(world.clusters(), round, CALL)).toContainEqual(
-        expect.objectContaining({ message: expect.stringContaining('the source has lost records') }),
-      );
-      await world.failOver(true);
-      await put(west, 'd=own');
-      expect(await work(world, west)).toEqual(['own']);
-    }),
-);
+test('a kept copy from level 17: a new copier does not move its queue back', () =>
+  MirrorWorld.run({ brokers: 2 }, async (world) => {
+    const { west } = world;
+    const copier = await begin(world);
+    await losing(world, async () => {
+      await finishTwoJobs(world);
+      copier.kill();
+    });
+    await removeHistory(world);
+    await world.sleep(8_000);
+    const round = await earlyRound(world);
+    expect(await QUEUE_SYNC.copy(world.clusters(), round, CALL)).toContainEqual(
+      expect.objectContaining({ message: expect.stringContaining('the source has lost records') }),
+    );
+    await world.failOver(true);
+    await put(west, 'd=own');
+    expect(await work(world, west)).toEqual(['own']);
+  }));
 
 test('a topic that has moved: a later loss in the source does not move its queue back', () =>
   MirrorWorld.run({ brokers: 2 }, async (world) => {

@@ -1,8 +1,7 @@
 import { WithheldRights } from '@moldau/proto';
 import { expect, test } from 'vitest';
 import { compareClusters, failBack, planFailback } from '../../src/index.ts';
-import { pretendLevel17 } from './ledger.ts';
-import { CALL, LINK, MirrorWorld, type Site } from './mirror-world.ts';
+import { CALL, LINK, MirrorWorld } from './mirror-world.ts';
 import { acl, mayRead, OF_TEAM, setPassword, staff, start, WIDE, WORLD } from './rights.ts';
 
 async function reverse(world: MirrorWorld, from = world.west, to = world.east): Promise<void> {
@@ -112,27 +111,6 @@ test('mirror rights: a grant that was revoked after its topic had moved alone go
     await world.failOver(false);
     await reverse(world);
     expect(await mayRead(world.east, 'ann')).toBe(false);
-  }));
-
-test('mirror rights: below level 18 a failback refuses to copy back what the old source has revoked', () =>
-  MirrorWorld.run(WORLD, async (world) => {
-    const { east, west } = world;
-    pretendLevel17();
-    await east.admin.createAcls([acl('ann')]);
-    await east.admin.addTeamMembers([staff('bob')]);
-    await setPassword(east, 'cyd');
-    await start(world, { copiesUsers: true });
-    await world.failOver(true);
-    const revoke = async ({ admin }: Site): Promise<void> => {
-      await admin.deleteAcls([acl('ann')]);
-      await admin.removeTeamMembers([staff('bob')]);
-      await admin.deleteUsers(['cyd']);
-    };
-    await revoke(east);
-    await expect(reverse(world)).rejects.toThrow(/User:ann.*cyd.*"bob".*--accept-loss/);
-    await revoke(west);
-    await reverse(world);
-    expect(await mayRead(east, 'ann')).toBe(false);
   }));
 
 test('mirror rights: a failback does not revoke the grant of its own operator', () => {

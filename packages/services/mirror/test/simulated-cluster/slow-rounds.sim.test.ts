@@ -1,10 +1,10 @@
 import { Admin } from '@moldau/client';
 import { expect, test, vi } from 'vitest';
 import { LinkStore } from '../../src/link/link-store.ts';
-import { ACL_SYNC } from '../../src/sync/acl-sync.ts';
-import { GROUP_CONFIG_SYNC } from '../../src/sync/group-config-sync.ts';
-import { QUOTA_SYNC } from '../../src/sync/quota-sync.ts';
-import { USER_SYNC } from '../../src/sync/user-sync.ts';
+import { ACL_SYNC } from '../../src/sync/rights/acl-sync.ts';
+import { USER_SYNC } from '../../src/sync/rights/user-sync.ts';
+import { GROUP_CONFIG_SYNC } from '../../src/sync/settings/group-config-sync.ts';
+import { QUOTA_SYNC } from '../../src/sync/settings/quota-sync.ts';
 import { CALL, LINK, MirrorWorld, type Site } from './mirror-world.ts';
 import { acl, mayRead, OF_TEAM, setPassword, staff, start, WIDE, WORLD } from './rights.ts';
 

@@ -1,5 +1,4 @@
-import { Admin } from '@moldau/client';
-import { expect, onTestFinished, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import { compareClusters, editLink, failBack, planFailback } from '../../src/index.ts';
 import { CALL, LINK, MirrorWorld } from './mirror-world.ts';
 
@@ -133,19 +132,4 @@ test('mirror quotas: follow the source unless they are set in the target, and fo
     await world.sleep(6_000);
     expect(await rates(east)).toEqual(['ann 40', 'bob 1000000']);
     expect(await world.problems()).toBe('');
-  }));
-
-test('mirror scope: below level 17 a mirror copies what it always did, and refuses the rest', () =>
-  MirrorWorld.run({}, async (world) => {
-    // A cluster of this version begins at level 17.
-    const levels = [{ name: 'metadata.version', level: 16 }];
-    const spy = vi.spyOn(Admin.prototype, 'describeFeatures').mockResolvedValue({ levels, nodes: [] });
-    onTestFinished(() => spy.mockRestore());
-    await expect(world.link({ copiesQuotas: true })).rejects.toThrow('level 17');
-    await expect(world.link({ excludedGroups: ['g'] })).rejects.toThrow('level 17');
-    await start(world, { topics: ['a'] });
-    await world.sleep(4_000);
-    expect(await world.status()).toMatchObject({ link: { copiesQuotas: false }, problems: [], differences: [] });
-    await expect(world.failOver(false, { step: { topics: ['a'], groups: [] } })).rejects.toThrow('level 17');
-    expect(await world.failOver(false)).toMatchObject([{ missingRecords: 0 }]);
   }));

@@ -4,9 +4,9 @@ import { expect, test, vi } from 'vitest';
 import { cleanSet, epochSet, gapSet, leaderSet, savedSet } from '../../src/history/history-entries.ts';
 import { decidedLink } from '../../src/link/adoption.ts';
 import { LinkStore } from '../../src/link/link-store.ts';
-import { KNOWN } from '../../src/sync/group-sync.ts';
-import { jumpOf } from '../../src/sync/schema-ids.ts';
-import { deliveredGrants, withheldAmong } from '../../src/sync/withheld-rights.ts';
+import { KNOWN } from '../../src/sync/groups/group-sync.ts';
+import { deliveredGrants, withheldAmong } from '../../src/sync/rights/withheld-rights.ts';
+import { jumpOf } from '../../src/sync/schemas/schema-ids.ts';
 import { CALL, MirrorWorld } from './mirror-world.ts';
 
 const SAMPLE = {
@@ -50,7 +50,7 @@ test('mirror store: the records of level 18 are found under their stored keys', 
     expect(store.members(gapSet(name, at))).toEqual([{ partition: 1, offset: 2 }]);
     expect(store.get(decidedLink(MirrorTarget.create({ term: 9 })), name)?.wholeTopics).toEqual(['t']);
     expect(store.get(KNOWN, name)).toEqual({ groupIds: ['g', 'h'] });
-    expect(await jumpOf({ target: client, store, name }, { registry: '_schemas', known: 5 }, CALL)).toBe(1_000_000);
+    expect(await jumpOf({ store, name }, { registry: '_schemas', known: 5 }, CALL)).toBe(1_000_000);
 
     const round = { link: MirrorLink.create({ name }), store, copies: [], mayChange: () => Promise.resolve(false) };
     expect([...deliveredGrants(round)]).toEqual(['a']);

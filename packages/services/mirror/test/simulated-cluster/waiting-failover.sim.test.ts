@@ -1,7 +1,7 @@
 import { defineQueue, defineTopic, string } from '@moldau/client';
 import { describe, expect, test } from 'vitest';
 import { deleteLink } from '../../src/index.ts';
-import { offsetsOf } from '../../src/sync/group-commits.ts';
+import { offsetsOf } from '../../src/sync/groups/group-commits.ts';
 import { CALL, LINK, MirrorWorld, type Site, values } from './mirror-world.ts';
 import { acl, mayRead, start, WORLD } from './rights.ts';
 

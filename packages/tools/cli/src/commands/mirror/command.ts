@@ -26,7 +26,7 @@ export function addMirror(program: CliCommand): void {
       .option('--groups <patterns>', "groups whose offsets are copied; '' for none (default: '*')", list)
       .option('--exclude-topics <patterns>', 'topics that are left out', list)
       .option('--exclude-groups <patterns>', 'groups that are left out', list)
-      .option('--queues', 'copy the state of queues and the configs of groups (default from level 17)')
+      .option('--queues', 'copy the state of queues and the configs of groups (default)')
       .option('--no-queues', 'do not copy queues and the configs of groups')
       .option('--acls', 'copy ACLs (default)')
       .option('--no-acls', 'do not copy ACLs')
@@ -104,7 +104,7 @@ export function addMirror(program: CliCommand): void {
       (await recovery()).failOverMirror(context, name, options),
     );
   withSource('failback', 'on the old source: mirror the cluster that took over; saves the records that it lacks')
-    .option('--accept-loss', 'below level 18 of metadata.version, give up early records, and copy revoked rights back')
+    .option('--accept-loss', 'has no effect: a failback saves what it removes')
     .runs(PREVIEWS, async (context, name: string, options) =>
       (await import('./failback.ts')).failBackMirror(context, name, options),
     );

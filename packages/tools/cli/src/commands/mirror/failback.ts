@@ -16,16 +16,12 @@ const SURPLUS: readonly Column<Surplus>[] = [
   { header: 'OFFSETS', value: (each) => each.endOffset - each.startOffset, right: true },
 ];
 
-export async function failBackMirror(
-  context: Context,
-  name: string,
-  options: SourceOptions & { readonly acceptLoss?: boolean },
-): Promise<number> {
+export async function failBackMirror(context: Context, name: string, options: SourceOptions): Promise<number> {
   const { client, named } = await openSource(context, options);
   await using source = client;
   const clusters = { source, target: await openTarget(context) };
   await reachSource(context, source);
-  const plan = await planFailback(clusters, { name, ...named }, { ...context.call, acceptsLoss: options.acceptLoss });
+  const plan = await planFailback(clusters, { name, ...named }, context.call);
   const { surplus, topics, warnings } = plan;
   for (const warning of warnings) context.warn(warning);
   const count = surplus.reduce((sum, { startOffset, endOffset }) => sum + endOffset - startOffset, 0);
@@ -41,11 +37,7 @@ export async function failBackMirror(
     if (count > 0 && context.options.yes !== true)
       context.io.stderr.write(new Table(SURPLUS, { headers: true }).rows(surplus));
     const undo =
-      count > 0
-        ? 'This cannot be undone: other records get their offsets'
-        : plan.acceptsLoss
-          ? 'Deleted records do not return'
-          : 'A failover makes them writable again';
+      count > 0 ? 'This cannot be undone: other records get their offsets' : 'A failover makes them writable again';
     await context.confirm(`${what}. ${undo}`, count > 0 ? { text: name, what: 'the name of the mirror' } : undefined);
     const onSaved = (all: readonly SavedRecords[]): void => noteSaved(context, all);
     saved = await failBack(clusters, plan, { ...context.call, onSaved }).catch((error: unknown) => {

@@ -111,9 +111,7 @@ async function noteClosed(context: Context, cluster: Client): Promise<void> {
       if (kind === 'source-closed') context.note(`${summary}; ${nextStep}`);
   } catch (error) {
     if (!(error instanceof MoldauError) || error.code === 'ABORTED') throw error;
-    // Such old brokers have no fences.
-    if (error.code !== 'UNSUPPORTED_VERSION')
-      context.note(`it is not known whether a failover has closed topics here: ${error.message}`);
+    context.note(`it is not known whether a failover has closed topics here: ${error.message}`);
   }
 }
 
