@@ -5,7 +5,6 @@ import {
   GREATER_UNITS,
   GROUP_CONFIGS,
   NODE_CONFIGS,
-  SETTING_DEFINITIONS,
   TOPIC_CONFIGS,
 } from '@moldau/settings';
 import { table } from './table.ts';
@@ -14,21 +13,57 @@ export const SETTINGS_PAGE: URL = new URL('../../docs/reference/settings.md', im
 
 const INTRODUCTION = `# All settings
 
-These are the settings of nodes, of the cluster, of brokers, of topics and of groups. [Changing settings](changing-settings.md) explains the column "set on", and which value applies.
-The name on a topic or group is given where it differs. \`npm run gen\` writes this page from the source.`;
+[Changing settings](changing-settings.md) says how to set them, and which value applies. \`npm run gen\` writes this page from the source.`;
+
+const DEFAULT_NOTE =
+  'The cluster or a node can set the default of those with a note in brackets, which gives the name for that if it differs.';
+
+/** Each setting is in the first section that takes it. */
+const SECTIONS: readonly { title: string; note: string; takes: (definition: ConfigDefinition) => boolean }[] = [
+  {
+    title: 'Topics',
+    note: DEFAULT_NOTE,
+    takes: ({ scopes }) => scopes.includes('topic'),
+  },
+  { title: 'Groups', note: DEFAULT_NOTE, takes: ({ scopes }) => scopes.includes('group') },
+  {
+    title: 'The cluster',
+    note: 'A node may have these in its own settings too.',
+    takes: ({ scopes }) => scopes.includes('cluster') && !scopes.includes('broker'),
+  },
+  {
+    title: 'The cluster or one broker',
+    note: 'A node may have these in its own settings too, except those marked "broker only".',
+    takes: ({ scopes }) => scopes.includes('broker'),
+  },
+  { title: 'Nodes', note: 'A node reads these when it starts.', takes: ({ perListener }) => !perListener },
+  {
+    title: 'Nodes or one listener',
+    note: 'With the prefix `listener.name.NAME.`, one listener gets its own value.',
+    takes: () => true,
+  },
+];
 
 /** Above this, a limit only says which type a number has. */
 const MAX_SHOWN = 2 ** 31 - 1;
 
 /** Returns the whole page. Unlike the other lists, it is committed. */
 export function settingsPage(): string {
-  const configs = [...NODE_CONFIGS, ...TOPIC_CONFIGS, ...GROUP_CONFIGS, ...BROKER_CONFIGS];
-  const units = SETTING_DEFINITIONS.filter(({ name }) => GREATER_UNITS.some((unit) => unit.name === name));
-  const all = table(
-    ['setting', 'set on', 'name on a topic or group', 'values', 'default', 'meaning'],
-    [...configs.map(row), ...units.map(({ name, type, doc }) => [`\`${name}\``, 'node', '', values(type), '', doc])],
-  );
-  return `${INTRODUCTION}\n\n${all}\n`;
+  const all = [...NODE_CONFIGS, ...TOPIC_CONFIGS, ...GROUP_CONFIGS, ...BROKER_CONFIGS];
+  const listed = all.filter(({ isManaged, hasNoEffect }) => !isManaged && !hasNoEffect);
+  const sections = SECTIONS.map((section) => {
+    const own = listed.filter((definition) => SECTIONS.find(({ takes }) => takes(definition)) === section);
+    return `## ${section.title}\n\n${section.note}\n\n${table(['setting', 'values', 'default', 'meaning'], own.map(row))}`;
+  });
+  const others = [
+    `These settings of Kafka are accepted and have no effect: ${names(all.filter(({ hasNoEffect }) => hasNoEffect))}.`,
+    `A node also takes these in place of the setting in ms: ${names(GREATER_UNITS)}.`,
+  ];
+  return `${[INTRODUCTION, ...sections, '## Other names', ...others].join('\n\n')}\n`;
+}
+
+function names(settings: readonly { readonly name: string }[]): string {
+  return settings.map(({ name }) => `\`${name}\``).join(', ');
 }
 
 function values(type: ConfigType): string {
@@ -54,14 +89,14 @@ function values(type: ConfigType): string {
 }
 
 function row(definition: ConfigDefinition): string[] {
-  const { name, defaultName, scopes, type, defaultValue, fixed, doc } = definition;
-  const hasNoDefault = !scopes.includes('cluster') && scopes.length > 0;
-  const setting = hasNoDefault ? name : defaultName;
-  const places: readonly string[] = hasNoDefault
-    ? scopes
-    : ['node', ...(definition.perListener ? ['listener'] : scopes)];
-  const shown = defaultValue === undefined || defaultValue === '' ? '' : `\`${defaultValue}\``;
-  const topicName = name === setting ? '' : `\`${name}\``;
-  const allowed = fixed === undefined ? values(type) : (defaultValue ?? '');
-  return [`\`${setting}\``, places.join(', '), topicName, allowed, shown, doc];
+  const { name, type, defaultValue = '', fixed, doc } = definition;
+  const shown = defaultValue === '' ? '' : `\`${defaultValue}\``;
+  return [`\`${name}\`${placeNote(definition)}`, fixed === undefined ? values(type) : defaultValue, shown, doc];
+}
+
+/** Says where else than in its section's place a setting is accepted, or that it is not. */
+function placeNote({ name, defaultName, scopes }: ConfigDefinition): string {
+  if (!scopes.includes('cluster')) return scopes.includes('broker') ? ' (broker only)' : '';
+  if (!scopes.includes('topic') && !scopes.includes('group')) return '';
+  return name === defaultName ? ' (same name)' : ` (\`${defaultName}\`)`;
 }

@@ -124,7 +124,7 @@ test('trading example: it rests while nobody looks, and the console wakes it', N
   });
 });
 
-test(`trading example: it runs on the folder of commit ${OLD_COMMIT}, which has no transactions`, async (context) => {
+test(`trading example: it runs on the folder of commit ${OLD_COMMIT}`, async (context) => {
   const old = await installOld();
   if (old.missing !== undefined) return context.skip(`commit ${OLD_COMMIT} cannot be installed: ${old.missing}`);
   // Nodes of the old version take these variables of the command line for unknown settings.
@@ -148,7 +148,6 @@ test(`trading example: it runs on the folder of commit ${OLD_COMMIT}, which has 
   await until('both strategies have an order in SQLite', () =>
     ['trend', 'reversion'].every((name) => rowsIn(data).some(({ strategy }) => strategy === name)),
   );
-  expect(command.err).toContain('the example runs without transactions');
   expect(await stop()).toBe(0);
 });
 

@@ -2,6 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
+import { BROKER_CONFIGS, GROUP_CONFIGS, TOPIC_CONFIGS } from '@moldau/settings';
 import { beforeEach, describe, expect, onTestFinished, test } from 'vitest';
 import { parse, stringify } from 'yaml';
 import { OPERATION_FLAGS, ROLE_FLAGS } from '../../../packages/tools/cli/src/input/acl-rights.ts';
@@ -239,8 +240,9 @@ test('chart: a pod that lasts has its files in its template, with their patches'
 });
 
 test('chart: it knows the settings that belong to the whole cluster', async () => {
-  const page = readFileSync(path.join(CHART, '../../docs/reference/settings.md'), 'utf8');
-  const names = [...page.matchAll(/^\| `([^`]+)` \| [^|]*cluster/gm)].map(([, name]) => name);
+  const names = [...TOPIC_CONFIGS, ...GROUP_CONFIGS, ...BROKER_CONFIGS]
+    .filter(({ scopes }) => scopes.includes('cluster'))
+    .map(({ defaultName }) => defaultName);
   await expect(`${names.sort().join('\n')}\n`).toMatchFileSnapshot(path.join(CHART, 'cluster-settings.txt'));
 });
 

@@ -15,7 +15,7 @@ export {
 } from './configs/balance-configs.ts';
 export { BROKER_CONFIGS, RACK_AWARE_SELECTOR, SKIPPED_RECORDS } from './configs/broker-configs.ts';
 export { type ConfigDefinition, type ConfigScope, type ConfigType, isSecret } from './configs/config-definition.ts';
-export { configDefinition, configProblem, integerValue, keptValue } from './configs/config-value.ts';
+export { configDefinition, configProblem, integerValue, isManagedConfig, keptValue } from './configs/config-value.ts';
 export { GROUP_CONFIGS, GROUP_CONFIGS_OF_LEVEL_10, NORMAL_WAIT_MS } from './configs/group-configs.ts';
 export { idleTopicConfigs } from './configs/idle-topic-configs.ts';
 export { DRAINED_ZONES, PREFERRED_ZONES } from './configs/leader-zone-configs.ts';

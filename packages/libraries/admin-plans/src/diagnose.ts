@@ -1,6 +1,6 @@
 /**
- * Asks the brokers what is wrong. Apache Kafka and older brokers have no rules for the flow. For them the metadata and
- * the lag of this moment are judged here, without a past: a group that catches up looks like one that falls behind.
+ * Asks the brokers what is wrong. The Kafka protocol has no such request. There the metadata and the lag of this moment
+ * are judged here, without a past: a group that catches up looks like one that falls behind.
  */
 import { counted, durationText, shortened } from '@moldau/base';
 import {
@@ -34,8 +34,6 @@ const PART_TIMEOUT_MS = 3_000;
 /** Every open page of a console asks, and the lag of all groups is costly. */
 const LAG_KEPT_MS = 15_000;
 const PROBLEMS_MAX = 500;
-/** What older brokers do not tell. */
-const UNTOLD: readonly string[] = ['voter-silent', 'in-too-few-zones'];
 const NO_RULES = {
   part: 'queues, transactions, tasks and free space',
   reason: 'that needs gRPC addresses of current Moldau brokers',
@@ -52,9 +50,8 @@ const lags = new WeakMap<Client, Found & { readonly count: number; readonly atMs
 /** Like `admin.diagnose`, for any cluster. @throws MoldauError */
 export async function diagnose(client: Client, filter: ProblemFilter, call: Call): Promise<Diagnosis> {
   const answer = await unlessRejected(call, client.admin().diagnose(filter, call));
-  if (answer instanceof MoldauError && answer.code !== 'UNSUPPORTED_VERSION') throw answer;
-  const told = answer instanceof MoldauError ? undefined : answer;
-  if (told !== undefined && told.checked.length > 0) return told;
+  if (!(answer instanceof MoldauError)) return answer;
+  if (answer.code !== 'UNSUPPORTED_VERSION') throw answer;
   const atMs = client.ports.clock.nowMs();
   const kept = lags.get(client);
   const part = { ...call, timeoutMs: Math.min(call.timeoutMs, PART_TIMEOUT_MS) };
@@ -63,21 +60,14 @@ export async function diagnose(client: Client, filter: ProblemFilter, call: Call
     kept !== undefined && atMs - kept.atMs < LAG_KEPT_MS ? kept : ofLag(client, part),
   ]);
   lags.set(client, { atMs, ...lag });
-  const found = [
-    ...metadata.problems.filter(({ kind }) => told === undefined || UNTOLD.includes(kind)),
-    ...lag.problems,
-  ]
-    .filter((each) => isSelected(each, filter))
-    .sort(bySeverity);
+  const found = [...metadata.problems, ...lag.problems].filter((each) => isSelected(each, filter)).sort(bySeverity);
   const further = found.length > PROBLEMS_MAX ? [{ part: 'further problems', reason: 'there are too many' }] : [];
-  const own = diagnosisOf({
+  return diagnosisOf({
     problems: found.slice(0, PROBLEMS_MAX),
     notes: [],
     unchecked: [NO_RULES, ...metadata.unchecked, ...lag.unchecked, ...further],
     checked: [{ kind: 'group', count: lag.count }],
   });
-  // An older broker ignores `about`.
-  return { ...own, problems: [...(filter.about === undefined ? (told?.problems ?? []) : []), ...own.problems] };
 }
 
 async function ofMetadata(client: Client, filter: ProblemFilter, call: Call): Promise<Found> {

@@ -36,9 +36,7 @@ export async function planQueueDeletion(client: Client, name: string, call: Call
     scheduleTopic !== null && `Its schedules go with the topic ${scheduleTopic}.`,
     `The records stay in ${topics.join(', ')} until retention deletes them. Dead letters and the group's configs stay too${queue.isPaused ? ', and so does the pause' : ''}.`,
     isDeclared &&
-      ((await unlessError('UNSUPPORTED_VERSION', client.admin().queueDeclarations([], call))) === undefined
-        ? 'A program that declares the queue again runs all jobs that the topic still has, also finished and cancelled ones. To empty it instead, run moldau queue purge.'
-        : 'A program that declares the queue again gets only the records that follow the deletion, and none of its stored limits.'),
+      'A program that declares the queue again gets only the records that follow the deletion, and none of its stored limits.',
   ].filter((effect) => effect !== false);
   return { queue: name, topics, unfinishedJobs, scheduleTopic, effects };
 }

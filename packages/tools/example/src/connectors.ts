@@ -2,7 +2,6 @@ import path from 'node:path';
 import type { NodeClientOptions } from '@moldau/client';
 import { type ConnectWorker, type RawConfig, startWorker } from '@moldau/connect';
 import { httpRequest } from '@moldau/host/http';
-import type { Guarantee } from './earlier-data.ts';
 import { ORDERS, PRICES } from './topics.ts';
 
 /** TypeScript in a checkout, JavaScript in a built package. */
@@ -21,7 +20,6 @@ export interface ConnectorsOptions {
   readonly directory: string;
   /** Number of prices that were published without the connector. */
   readonly skip: number;
-  readonly guarantee: Guarantee;
   /** Whether others may use the REST API of the worker. */
   readonly isOpen: boolean;
   readonly login: WorkerLogin;
@@ -42,7 +40,6 @@ export async function startConnectors({
   client,
   directory,
   skip,
-  guarantee,
   isOpen,
   login,
 }: ConnectorsOptions): Promise<ConnectWorker> {
@@ -68,7 +65,7 @@ export async function startConnectors({
       'connector.class': 'PriceSource',
       topic: PRICES.name,
       skip: String(skip),
-      'exactly.once.support': guarantee === 'exactly-once' ? 'required' : 'disabled',
+      'exactly.once.support': 'required',
     });
     await putTo({ url: worker.url, login }, `${SOURCE}/resume`);
     await put('trading-orders', {

@@ -3,14 +3,13 @@ import { once } from 'node:events';
 import { mkdirSync } from 'node:fs';
 import path from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
-import { requiredLevel } from '@moldau/base';
 import { createClient } from '@moldau/client';
 import type { DevContext } from '@moldau/local-cluster';
 import type { Attention } from './attention.ts';
 import { CommittedRecords } from './committed-records.ts';
 import { CONFIRMER_ID, confirmOrders } from './confirmations.ts';
 import { DATABASE, pausePrices, startConnectors, WORKER_ID, type WorkerAccess } from './connectors.ts';
-import { type Guarantee, guaranteeOf, takeOverEarlierData } from './earlier-data.ts';
+import { takeOverEarlierData } from './old-formats/index.ts';
 import { runView } from './run-view.ts';
 import { SIGNALS_ID, signalsTopology } from './signals.ts';
 import { runStrategy, STRATEGIES } from './strategies.ts';
@@ -34,7 +33,6 @@ interface Pipeline extends ExampleOptions {
   /** Folder for the database and the state. */
   readonly directory: string;
   readonly skip: number;
-  readonly guarantee: Guarantee;
   readonly seen: CommittedRecords;
 }
 
@@ -46,13 +44,10 @@ export async function runExample(context: DevContext, options: ExampleOptions): 
   await using client = createClient({ bootstrap, logger, clientId: CLIENT_ID });
   await ensureExampleTopics(client, Math.min(3, bootstrap.length));
   const skip = await takeOverEarlierData(client, data);
-  const guarantee = await guaranteeOf(client);
-  if (guarantee === 'at-least-once')
-    context.notices.tell(`the example runs without transactions, which need ${requiredLevel(6)}`);
   const seen = new CommittedRecords();
   await Promise.all([
     runView(context, { client, seen, file: path.join(directory, DATABASE), attention: options.attention }),
-    runWhileWatched(context, { ...options, directory, skip, guarantee, seen }),
+    runWhileWatched(context, { ...options, directory, skip, seen }),
   ]);
 }
 
@@ -87,7 +82,7 @@ async function runWhileWatched(context: DevContext, pipeline: Pipeline): Promise
 /** Runs the connectors, the topology, the strategies and the queue until the signal aborts. */
 async function runPipeline(context: DevContext, pipeline: Pipeline): Promise<void> {
   const { bootstrap, logger, signal } = context;
-  const { isOpen, onWorker, directory, skip, guarantee, seen } = pipeline;
+  const { isOpen, onWorker, directory, skip, seen } = pipeline;
   const stopped = once(signal, 'abort');
   const options = { bootstrap, logger, clientId: CLIENT_ID };
   await using client = createClient(options);
@@ -99,7 +94,6 @@ async function runPipeline(context: DevContext, pipeline: Pipeline): Promise<voi
         client: options,
         directory,
         skip,
-        guarantee,
         isOpen,
         login,
       });
@@ -111,7 +105,7 @@ async function runPipeline(context: DevContext, pipeline: Pipeline): Promise<voi
       await using app = await signalsTopology().run({
         applicationId: SIGNALS_ID,
         client,
-        guarantee,
+        guarantee: 'exactly-once',
         stateDirectory: path.join(directory, 'state'),
         commitIntervalMs: 1_000,
         sessionTimeoutMs: 6_000,
@@ -125,14 +119,13 @@ async function runPipeline(context: DevContext, pipeline: Pipeline): Promise<voi
       keepRunning(context, `strategy ${name}`, async () => {
         // The console draws a group and a producer as one if the client has the id of the group.
         await using own = createClient({ ...options, clientId: `trading-${name}` });
-        await runStrategy(own, name, { guarantee, signal });
+        await runStrategy(own, name, signal);
       }),
     ),
-    guarantee === 'exactly-once' &&
-      keepRunning(context, 'queue', async () => {
-        await using own = createClient({ ...options, clientId: CONFIRMER_ID });
-        await confirmOrders(own, signal);
-      }),
+    keepRunning(context, 'queue', async () => {
+      await using own = createClient({ ...options, clientId: CONFIRMER_ID });
+      await confirmOrders(own, signal);
+    }),
   ]);
 }
 

@@ -1,5 +1,4 @@
 import type { Client, Message, Transaction } from '@moldau/client';
-import type { Guarantee } from './earlier-data.ts';
 import { ORDERS, type Order, PARTITIONS, SIGNALS, type Signal } from './topics.ts';
 
 /** `trend` expects that a price above its average rises further, `reversion` that it comes back. */
@@ -21,27 +20,22 @@ export function decide(strategy: Strategy, { price, average, positions }: Signal
 }
 
 /** Trades as a group of its own until the signal aborts. An order is committed together with the offset of its cause. */
-export async function runStrategy(
-  client: Client,
-  strategy: Strategy,
-  { guarantee, signal }: { readonly guarantee: Guarantee; readonly signal: AbortSignal },
-): Promise<void> {
+export async function runStrategy(client: Client, strategy: Strategy, signal: AbortSignal): Promise<void> {
   const id = `trading-${strategy}`;
-  const isExact = guarantee === 'exactly-once';
   await using producer = client.producer({
-    ...(isExact && { transactionalId: id }),
+    transactionalId: id,
     key: ORDERS.key,
     value: ORDERS.value,
   });
   // Aborts what a killed process has left open, which would hold back the readers of the orders.
-  if (isExact) await producer.transaction(() => undefined, { signal });
+  await producer.transaction(() => undefined, { signal });
   await using consumer = client.consumer({
     group: id,
     // A static member replaces a killed one at once.
     instanceId: id,
     topics: [SIGNALS.name],
     value: SIGNALS.value,
-    autoCommit: !isExact,
+    autoCommit: false,
     onBadRecord: 'skip',
     // A signal that retention has deleted is too old to trade on.
     onOffsetOutOfRange: 'earliest',
@@ -57,6 +51,5 @@ export async function runStrategy(
     await sender.send(ORDERS.name, { key: symbol, value: order });
   };
   // One signal at a time would take a transaction each, and fall behind on a busy machine.
-  if (isExact) await consumer.run(trade, { delivery: 'exactly-once', producer, concurrency: PARTITIONS, signal });
-  else await consumer.run((message) => trade(message, producer), { signal });
+  await consumer.run(trade, { delivery: 'exactly-once', producer, concurrency: PARTITIONS, signal });
 }

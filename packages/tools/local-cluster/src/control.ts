@@ -30,7 +30,7 @@ export interface NodeStatus {
 export interface ControlResponse {
   readonly killedPid?: number;
   readonly nodes: readonly NodeStatus[];
-  /** The URLs of the console and the other servers. A supervisor of an older version leaves them out. */
+  /** The URLs of the console and the other servers. */
   readonly services?: Readonly<Record<string, string>>;
 }
 

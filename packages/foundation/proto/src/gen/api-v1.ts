@@ -11869,13 +11869,13 @@ export const BackupApiService: {
 export const MirrorApiService: {
   /** Goes to any broker. Clients with a standby ask both clusters, and use the one that has taken over last. */
   readonly describeTakeovers: UnaryMethod<DescribeTakeoversRequest, DescribeTakeoversResponse>;
-  /** Both go to any broker, and need level 18 of metadata.version. The first is answered without the controller. */
+  /** Both go to any broker. The first is answered without the controller. */
   readonly describeMirror: UnaryMethod<DescribeMirrorRequest, AlterMirrorResponse>;
   readonly alterMirror: UnaryMethod<AlterMirrorRequest, AlterMirrorResponse>;
   /** Answered when all records of the leader are replicated. */
   readonly describeMirrored: UnaryMethod<MirroredPartition, MirroredResult>;
   /**
-   * Needs mirror.state=stopped, mirror.source.topic.id, and level 17 of metadata.version. Begins to remove the last
+   * Needs mirror.state=stopped and mirror.source.topic.id. Begins to remove the last
    * records on all replicas. Repeat it until `end_offset` of the result is at most `offset`.
    */
   readonly truncateMirrored: UnaryMethod<TruncateMirroredRequest, MirroredResult>;

@@ -52,6 +52,8 @@ export interface ConfigDefinition {
    * tools which copy or replace all configs of a topic leave it alone.
    */
   readonly isManaged?: true;
+  /** Set when the value is accepted only so that Kafka's tools and files work. */
+  readonly hasNoEffect?: true;
   /** Characters in a value. Default: 1,024, or more for a list of replicas or records. */
   readonly lengthMax?: number;
   /**

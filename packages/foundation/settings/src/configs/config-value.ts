@@ -137,3 +137,8 @@ function byName(scope: ConfigScope | undefined): ReadonlyMap<string, ConfigDefin
 function scopeOf(type: ConfigResourceType): ConfigScope | undefined {
   return type === 'unspecified' || type === 'founding' ? undefined : type;
 }
+
+/** Whether only Moldau itself sets this config of topics. Lists and suggestions for users leave it out. */
+export function isManagedConfig(name: string): boolean {
+  return TOPIC_BY_NAME.get(name)?.isManaged === true;
+}

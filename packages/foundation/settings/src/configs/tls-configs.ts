@@ -13,7 +13,7 @@ export const TLS_CONFIGS: readonly ConfigDefinition[] = [
     undefined,
     'File with the key, its certificate and the chain: PEM or PKCS12.',
   ),
-  ofListener('ssl.keystore.type', STORE_TYPE, undefined, STORE_TYPE_DOC),
+  { ...ofListener('ssl.keystore.type', STORE_TYPE, undefined, STORE_TYPE_DOC), hasNoEffect: true },
   ofListener('ssl.keystore.password', SECRET, undefined, 'Password of a PKCS12 key store.'),
   ofListener(
     'ssl.key.location',
@@ -35,7 +35,7 @@ export const TLS_CONFIGS: readonly ConfigDefinition[] = [
     undefined,
     'File with the authorities of the certificates of clients and nodes: PEM or PKCS12.',
   ),
-  ofListener('ssl.truststore.type', STORE_TYPE, undefined, STORE_TYPE_DOC),
+  { ...ofListener('ssl.truststore.type', STORE_TYPE, undefined, STORE_TYPE_DOC), hasNoEffect: true },
   ofListener('ssl.truststore.password', SECRET, undefined, 'Password of a PKCS12 trust store.'),
   ofListener('ssl.truststore.certificates', SECRET, undefined, 'The authorities as PEM text, instead of a file.'),
   ofListener(

@@ -255,6 +255,7 @@ const WITHOUT_EFFECT: readonly ConfigDefinition[] = [
     type: long(1),
     defaultValue: INT64_MAX,
     scopes: TOPIC_AND_CLUSTER,
+    hasNoEffect: true,
     doc: 'Without effect: see durability, which says what is on disk when a record is acknowledged.',
   },
   {
@@ -263,6 +264,7 @@ const WITHOUT_EFFECT: readonly ConfigDefinition[] = [
     type: long(0),
     defaultValue: INT64_MAX,
     scopes: TOPIC_AND_CLUSTER,
+    hasNoEffect: true,
     doc: 'Without effect: see durability, which says what is on disk when a record is acknowledged.',
   },
   {
@@ -272,6 +274,7 @@ const WITHOUT_EFFECT: readonly ConfigDefinition[] = [
     defaultValue: '0',
     scopes: TOPIC_AND_CLUSTER,
     greaterUnits: new Map([['log.roll.jitter.hours', HOUR_MS]]),
+    hasNoEffect: true,
     doc: 'Without effect: segments begin at different times and are closed segment.ms later, and their writes are paced.',
   },
   {
@@ -280,6 +283,7 @@ const WITHOUT_EFFECT: readonly ConfigDefinition[] = [
     type: long(0),
     defaultValue: '60000',
     scopes: TOPIC_AND_CLUSTER,
+    hasNoEffect: true,
     doc: 'Without effect: a file is deleted when no reader uses it. A busy log may instead recycle an expired segment, whose records then stay on the disk for about six more minutes; log.direct.io.enable=false prevents that.',
   },
   {
@@ -288,6 +292,7 @@ const WITHOUT_EFFECT: readonly ConfigDefinition[] = [
     type: int(0),
     defaultValue: '4096',
     scopes: TOPIC_AND_CLUSTER,
+    hasNoEffect: true,
     doc: 'Without effect: the broker decides how dense the index of a segment is.',
   },
   {
@@ -296,6 +301,7 @@ const WITHOUT_EFFECT: readonly ConfigDefinition[] = [
     type: int(4),
     defaultValue: '10485760',
     scopes: TOPIC_AND_CLUSTER,
+    hasNoEffect: true,
     doc: 'Without effect: the index of a segment grows with it.',
   },
   {
@@ -304,6 +310,7 @@ const WITHOUT_EFFECT: readonly ConfigDefinition[] = [
     type: { kind: 'boolean' },
     defaultValue: 'false',
     scopes: TOPIC_AND_CLUSTER,
+    hasNoEffect: true,
     doc: 'Without effect: files grow as they are written.',
   },
 ];

@@ -296,7 +296,7 @@ export class Admin {
   /**
    * Describes the data directories of a broker; `withSpace` adds their sizes and free space.
    *
-   * @throws MoldauError UNSUPPORTED_VERSION from a broker that does not support this yet
+   * @throws MoldauError UNSUPPORTED_VERSION
    */
   async describeLogDirs(
     brokerId: number,
@@ -627,7 +627,7 @@ export class Admin {
    * Asks the controllers whether a broker or a controller may stop now. A yes reserves the stop, except with
    * `validateOnly`. With `wait` it asks until the response is yes or `timeoutMs` is over. Needs gRPC addresses.
    *
-   * @throws MoldauError BROKER_ID_NOT_REGISTERED for an unknown node; UNSUPPORTED_VERSION from nodes of an older version
+   * @throws MoldauError BROKER_ID_NOT_REGISTERED for an unknown node
    */
   async mayStop(
     nodeId: number,

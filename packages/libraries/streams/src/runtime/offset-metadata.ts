@@ -1,5 +1,5 @@
 // The metadata of a committed offset is fields `name=<decimal>` with spaces between them. `streamTimeMs` comes first,
-// because older versions read only that, and only there. Other programs may have committed any other text.
+// because it marks the text as ours. Other programs may have committed any other text.
 
 import { STREAMS_OFFSET_PREFIX } from '@moldau/base';
 import type { HistoryMark } from '@moldau/client';

@@ -145,24 +145,15 @@ export class TimeBoard {
       if (isQuiet) marks.add({ offset: sighting.end, timeMs, isBacklog: false });
   }
 
-  /**
-   * An older version commits only its stream time, and may hold older records back. While it runs a feeder, the time
-   * stays at or below the largest timestamp that the reader has seen, which is the time of that version.
-   */
+  /** Gives a repartition topic the least progress of its feeders. One that has committed none yet holds the time. */
   #carry(name: string, topic: CarriedTopic): void {
     const tag = tagOf(name);
-    const feeders = this.#partitionsOf(topic.feeders);
-    const hasOlder = feeders.some(({ sighting }) => !sighting.report.progress.has(tag));
-    const leastMs = least(
-      feeders.flatMap(
-        ({ sighting: { report }, isQuiet }) => report.progress.get(tag) ?? (isQuiet ? [] : report.streamTimeMs),
-      ),
+    const timeMs = least(
+      this.#partitionsOf(topic.feeders).map(({ sighting }) => sighting.report.progress.get(tag) ?? -1),
     );
     const isBacklog = this.#isBacklog(topic);
-    for (const { marks, sighting } of this.#partitionsOf([name])) {
-      const timeMs = hasOlder ? Math.min(leastMs, sighting.report.streamTimeMs) : leastMs;
+    for (const { marks, sighting } of this.#partitionsOf([name]))
       marks.add({ offset: sighting.end, timeMs, isBacklog });
-    }
   }
 
   #isBacklog({ upstream }: CarriedTopic): boolean {

@@ -48,12 +48,12 @@ describe('time board', () => {
     expect([carried(9n), carried()]).toEqual([undefined, 30]);
   });
 
-  test('an older version counts with its stream time until it is quiet, and never beyond what the reader has seen', () => {
+  test('a commit without progress holds the time, until its task commits again', () => {
     const { look, carried } = boardOf();
     look(0, [1, 1, at(90)], [1, 1, 'streamTimeMs=20']);
+    expect(carried()).toBe(-1);
+    look(100, [1, 1, at(90)], [1, 1, at(20)]);
     expect(carried()).toBe(20);
-    look(100, [1, 1, at(90)], [1, 1, 'streamTimeMs=20']);
-    expect(carried()).toBe(70);
   });
 
   test('a quiet partition gets the least time of the others, once they have had it for a while', () => {
@@ -114,7 +114,7 @@ test('time plan: a topology without a step that waits follows no time', () => {
   expect(builder.build().time.followed).toEqual(new Set());
 });
 
-test('offset metadata: a sample, of which older versions read the stream time', () => {
+test('offset metadata: a sample of its stored text', () => {
   const text = 'streamTimeMs=1700 timeMs=-1 setBackMs=3 to.1x9f=1500 late=2 no-key=1 moldau.addresses=1';
   const metadata = {
     streamTimeMs: 1_700,

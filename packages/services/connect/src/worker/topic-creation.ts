@@ -1,7 +1,7 @@
 /** The rules `topic.creation.GROUP.*` for the topics that a source creates (KIP-158). */
 import { nearestName, shortened } from '@moldau/base';
 import type { NewTopicSpec } from '@moldau/client';
-import { TOPIC_CONFIGS } from '@moldau/settings';
+import { isManagedConfig, TOPIC_CONFIGS } from '@moldau/settings';
 import { idleIf } from '../sdk/built-in.ts';
 import { type ConfigField, field, type RawConfig } from '../sdk/config.ts';
 import { type Configurable, configOf } from '../sdk/parse-config.ts';
@@ -35,9 +35,10 @@ export function rulePart(name: string): ConfigPart {
   const others = field.family(field.string({ doc: 'A setting of the topic.', default: '' }));
   const config = { '*': others, ...ruleFields(name) };
   const known = new Set([...Object.keys(ruleFields(name)), ...TOPIC_CONFIGS.map((each) => each.name)]);
+  const suggested = [...known].filter((each) => !isManagedConfig(each));
   // The cluster may be another Kafka, so it has the last word.
   const doubt = ({ name: setting }: { readonly name: string }, index: number): [string, string] => {
-    const near = index < SUGGESTIONS_MAX ? nearestName(shortened(setting), known) : undefined;
+    const near = index < SUGGESTIONS_MAX ? nearestName(shortened(setting), suggested) : undefined;
     return [setting, `Moldau's topics have no such setting.${near ? ` Did you mean ${near}?` : ''}`];
   };
   const isDefault = name === 'default';

@@ -4,7 +4,6 @@ import { useState } from 'preact/hooks';
 import { ApiError } from '../api/request.ts';
 import { LastKnown } from '../parts/last-known.tsx';
 import { Loading, messageOf, Note } from '../parts/states.tsx';
-import { useSession } from '../state/session.ts';
 import { formatDuration } from '../text/format.ts';
 import { visible } from '../text/visible.ts';
 import { formatClock, type Unit } from './axes.ts';
@@ -42,7 +41,6 @@ interface Subject {
 /** The charts of the cluster, or of one subject such as a topic or a broker. If there are none, it says why. */
 export function SeriesCharts(subject: Subject) {
   const { scope, name } = subject;
-  const { protocol } = useSession();
   const { data: list, error, oldAtMs } = useSeries(scope, { name, total: scope !== 'disk' });
   if (list === undefined) {
     // Show nothing for disks, because the broker's page already gives the reason in place of its charts of traffic.
@@ -54,9 +52,7 @@ export function SeriesCharts(subject: Subject) {
         </div>
       );
     const unsupported =
-      protocol === 'kafka'
-        ? 'The Kafka protocol provides no history. For a Moldau cluster, give the console its gRPC addresses.'
-        : 'The broker that answered has an older version, which keeps no history.';
+      'The Kafka protocol provides no history. For a Moldau cluster, give the console its gRPC addresses.';
     return (
       <Note tone="plain">
         <strong>No charts.</strong> {error instanceof ApiError && error.status === 501 ? unsupported : messageOf(error)}

@@ -16,7 +16,7 @@ export function TeamMembers() {
   const load = useGet<ResourceList<TeamMemberData>>(`${CLUSTER}/team-members`);
   const { is_read_only, protocol } = useSession();
   const mayChange = !is_read_only && protocol === 'grpc';
-  // Apache Kafka has no teams, and neither has Moldau below level 17.
+  // Apache Kafka has no teams.
   if (load.error instanceof ApiError && load.error.status === 501) return null;
   return (
     <Loaded load={load}>

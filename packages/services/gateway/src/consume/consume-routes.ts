@@ -7,7 +7,7 @@ import { checkUnixMs, partitionParameter, wholeNumber } from '../app/parameters.
 import { type Route, route, type Scope } from '../app/route.ts';
 import type { Slots } from '../app/slots.ts';
 import { DecodedRecord, FormatQuery } from '../decode/shapes.ts';
-import { allowsEarlierEpochs, eventId, positionAfter } from './event-id.ts';
+import { eventId, positionAfter } from './event-id.ts';
 import { Isolation, isolationOf, Page, pageParameters } from './page.ts';
 import { epochBefore, epochEnds, narrowed, type Position, truncationIn } from './position.ts';
 import { batchesFrom, fill, isPosition, type Reading, rangeOf, type Start } from './read-partition.ts';
@@ -96,8 +96,7 @@ async function* events(
   const call = { signal, timeoutMs: EPOCH_MS_MAX };
   let position: Position = { offset: start, leaderEpoch: isPosition(from) ? from.leaderEpoch : -1 };
   let earlier = (isPosition(from) && from.earlier) || [];
-  let showsEarlier = earlier.length > 0;
-  const idOf = (at: Position): string => eventId(showsEarlier ? { ...at, earlier } : at);
+  const idOf = (at: Position): string => eventId({ ...at, earlier });
   // A stream from `latest` that breaks before its first record must not continue at a later end.
   yield [{ id: idOf(position) }];
   if (position.leaderEpoch < 0 && start > 0 && from !== 'earliest') {
@@ -107,10 +106,7 @@ async function* events(
   }
   try {
     for await (const { messages, leaderEpoch = -1 } of batchesFrom(reading, position)) {
-      if (leaderEpoch > Math.max(position.leaderEpoch, 0)) {
-        earlier = epochEnds([position, ...earlier]);
-        showsEarlier ||= await allowsEarlierEpochs(client, call);
-      }
+      if (leaderEpoch > Math.max(position.leaderEpoch, 0)) earlier = epochEnds([position, ...earlier]);
       const last = messages.at(-1);
       if (last !== undefined) position = { offset: Number(last.offset) + 1, leaderEpoch };
       for (let at = 0; at < messages.length; ) {

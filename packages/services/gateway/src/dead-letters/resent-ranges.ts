@@ -40,7 +40,7 @@ export interface LetterFilter {
   readonly group?: string | undefined;
   readonly search?: string | undefined;
   readonly filter?: string | undefined;
-  /** Records without the headers of a letter pass too. Earlier versions drop this, and have settled none of them. */
+  /** Records without the headers of a letter pass too. */
   readonly withoutHeaders?: true | undefined;
 }
 
@@ -50,12 +50,12 @@ export interface ResentRange {
   readonly end: number;
   /** The leader epoch of the record before `end`. Empty ranges and those of earlier versions have none. */
   readonly epoch?: number | undefined;
-  /** Where earlier epochs end within the range. Earlier versions ignore this. */
+  /** Where earlier epochs end within the range. */
   readonly earlier?: Position['earlier'];
   readonly of: LetterFilter;
-  /** They were discarded instead, also those without their record. Earlier versions take them for sent back. */
+  /** They were discarded instead, also those without their record. */
   readonly isDiscarded?: true | undefined;
-  /** Of all ranges of the partition; only the first has it. Earlier versions drop it. */
+  /** Of all ranges of the partition; only the first has it. */
   readonly tally?: SettledTally | undefined;
 }
 

@@ -1,4 +1,4 @@
-import { type Logger, requiredLevel } from '@moldau/base';
+import type { Logger } from '@moldau/base';
 import { MoldauError } from '@moldau/client';
 import { type Caller, type Callers, type HttpEnv, HttpError } from '@moldau/http';
 import { CONTENT_TYPE } from '@moldau/registry-client';
@@ -191,9 +191,6 @@ function rejectionOf(error: unknown, signal: AbortSignal): Rejection | undefined
       "The schema is too large. Raise max.message.bytes of the registry's topic, or split the schema by references.",
     );
   const reason = error.message.replace(/\.$/, '');
-  // Brokers report a low level with a code that has other causes too, and older ones do not name the command.
-  if (reason.includes('metadata.version'))
-    return new Rejection('storeFailed', `The registry writes in transactions, which need ${requiredLevel(6)}`);
   if (error.code === 'POLICY_VIOLATION')
     return new Rejection('operationNotPermitted', `This registry accepts no changes now: ${reason}.`);
   const advice = SETUP_ADVICE[error.code];

@@ -72,11 +72,7 @@ export async function isMirrored(admin: Admin, name: string, call: AdminOptions)
 /** Without it, a restore point may have records and lack their schema. */
 async function declareOrder(admin: Admin, name: string, call: AdminOptions, logger: Logger): Promise<void> {
   try {
-    // A cluster below level 16 rejects the config, and has no backups.
-    await unlessError(
-      'INVALID_CONFIG',
-      admin.alterConfigs([{ type: 'topic', name, setting: ORDER, value: 'schemas' }], call),
-    );
+    await admin.alterConfigs([{ type: 'topic', name, setting: ORDER, value: 'schemas' }], call);
   } catch (err) {
     if (!(err instanceof MoldauError)) throw err;
     logger.warn('registry.backup_order_unset', { topic: name, err, toDo: `for backups, set ${ORDER}=schemas on it` });

@@ -9,7 +9,23 @@ import { KAFKA_PROBES } from './kafka-probes.ts';
 import type { Probe, Scene } from './probe.ts';
 
 const PAGE = readFileSync(new URL('../../../../../../docs/reference/permissions.md', import.meta.url), 'utf8');
-const ROWS = [...PAGE.matchAll(/^\| (?!Kafka API)(.*) \|$/gm)].map(([, cells = '']) => cells.split(' | '));
+/** The calls that only `moldau mirror` makes. They are no public API, so the page leaves them out. */
+const OF_MIRRORS = `
+| - | MirrorOffsets | Alter on Cluster; Read on Topic; Read on Group |
+| - | MirrorQueue | Alter on Cluster; Read on Topic; Read on Group |
+| - | ClaimPositions | Alter on Cluster; Read on Topic |
+| - | DescribeMirror | nothing |
+| - | AlterMirror | Alter on Cluster |
+| - | DescribeMirrored | Read on Topic |
+| - | TruncateMirrored | Alter on Cluster; Delete on Topic |
+| - | AppendMirrored | Alter on Cluster; Write on Topic |
+| - | PromoteMirrored | Alter on Cluster; Write on Topic |
+| - | ExportUsers | Describe on Cluster |
+| - | ImportUsers | Alter on Cluster |
+`;
+const ROWS = [...(PAGE + OF_MIRRORS).matchAll(/^\| (?!Kafka API)(.*) \|$/gm)].map(([, cells = '']) =>
+  cells.split(' | '),
+);
 
 type Right = Pick<proto.Acl, 'operation' | 'resourceType'>;
 

@@ -12,7 +12,7 @@ export interface RestorePoint {
   readonly leftOutCount: number;
   /** The first few of them. */
   readonly leftOut: readonly { readonly topic: string; readonly reason: string }[];
-  /** Whether it lacks topics, but only those whose own configs exclude them. Older brokers always say false. */
+  /** Whether it lacks topics, but only those whose own configs exclude them. */
   readonly isLeftOutByChoice: boolean;
   /** The first few included topics with records that are known to be unreadable. An empty name stands for the whole point. */
   readonly damaged: readonly { readonly topic: string; readonly reason: string }[];
@@ -41,7 +41,7 @@ export interface PointChoice {
 
 export interface BackupVerification {
   readonly pointId: string;
-  /** It names the topics that it lacks. Older brokers do not tell. */
+  /** It names the topics that it lacks. */
   readonly point?: RestorePoint;
   /** What has been read. */
   readonly bytes: number;
@@ -133,7 +133,7 @@ export interface DeletedTopic {
   readonly expiresMs: number;
   readonly partitions: number;
   readonly bytes: number;
-  /** Whether the offsets of its groups are kept too. That needs level 17 of `metadata.version` at the deletion. */
+  /** Whether the offsets of its groups are kept too. Not for a topic that was deleted before version 0.2.0. */
   readonly hasGroupOffsets: boolean;
 }
 

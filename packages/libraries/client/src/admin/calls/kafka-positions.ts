@@ -3,7 +3,7 @@ import { RequestError, type RpcChannel } from '@moldau/base';
 import { type Coverage, DescribePositionsRequest, DescribePositionsResponse } from '@moldau/proto';
 import { SHARE_OFFSETS } from '../../core/kafka/calls/share-calls.ts';
 
-/** What a source offers that cannot describe positions: Apache Kafka from 4.1 on and older Moldau, or older Kafka. */
+/** What a source offers that cannot describe positions: Apache Kafka from 4.1 on, or older Kafka. */
 export type PlainSource = 'start-offsets' | 'no-queues';
 
 /** Asks one broker. It needs no right, and leaves out what the caller may not see. */

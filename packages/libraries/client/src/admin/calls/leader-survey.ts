@@ -90,7 +90,7 @@ export class LeaderSurvey {
     });
   }
 
-  /** Counts the records after positions. Kafka and older brokers do not. @throws MoldauError without metadata */
+  /** Counts the records after positions. Kafka does not. @throws MoldauError without metadata */
   backlogs<Question extends PartitionName & { readonly offset: number }>(
     questions: readonly Question[],
   ): Promise<ReadonlyMap<Question, Backlog>> {
@@ -100,7 +100,7 @@ export class LeaderSurvey {
     });
   }
 
-  /** Returns the numbers of records. Kafka and older brokers give none. @throws MoldauError without metadata */
+  /** Returns the numbers of records. Kafka gives none. @throws MoldauError without metadata */
   recordCounts<Question extends PartitionName>(
     questions: readonly Question[],
   ): Promise<ReadonlyMap<Question, RecordCount>> {

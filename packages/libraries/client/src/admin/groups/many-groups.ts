@@ -1,6 +1,6 @@
 /**
  * Describes many groups in few calls: each broker lists the groups that it coordinates, then describes them together.
- * A group that this misses, because it has moved or its broker is older, is described alone.
+ * A group that this misses, because it has moved or its broker is Apache Kafka, is described alone.
  */
 
 import { NO_ERROR } from '@moldau/base';

@@ -6,13 +6,6 @@ import type { AdminOptions } from '../calls/admin-options.ts';
 import type { ClusterProblem, ClusterProblemKind, Diagnosis, ProblemFilter, ProblemSubject } from './problem-types.ts';
 import { wireSubject } from './timeline-admin.ts';
 
-/** An older broker does not mark its warnings. */
-const OLD_WARNINGS: readonly string[] = ['under-replicated', 'overloaded'];
-const OLD_UNCHECKED = {
-  part: 'groups, queues, transactions, tasks and free space',
-  reason: 'the broker that answered has an older version',
-};
-
 export async function diagnose(source: ClientParts, filter: ProblemFilter, options: AdminOptions): Promise<Diagnosis> {
   return diagnosisOf(await askAnyBroker(source, ApiService.describeProblems, wireProblemFilter(filter), options));
 }
@@ -33,7 +26,7 @@ export function diagnosisOf({ problems, notes, unchecked, checked }: DescribePro
   return {
     problems: problems.map(fromWire),
     notes: notes.map(fromWire),
-    unchecked: checked.length === 0 ? [OLD_UNCHECKED] : unchecked,
+    unchecked,
     checked: checked as Diagnosis['checked'],
   };
 }
@@ -43,7 +36,7 @@ function fromWire({ isWarning, record, ...each }: DescribeProblemsResponse['prob
     ...each,
     kind: each.kind as ClusterProblemKind,
     sinceMs: each.sinceMs,
-    severity: isWarning || OLD_WARNINGS.includes(each.kind) ? 'warning' : 'error',
+    severity: isWarning ? 'warning' : 'error',
     subject: each.subject as ProblemSubject | undefined,
     affected: each.affected as readonly ProblemSubject[],
     record: record && { ...record, offset: BigInt(record.offset) },

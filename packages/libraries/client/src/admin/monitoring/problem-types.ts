@@ -102,7 +102,7 @@ export interface ClusterProblem {
   readonly partitionCount: number;
   /** With a warning, data still flows. */
   readonly severity: 'error' | 'warning';
-  /** What to do. Empty from an older broker. */
+  /** What to do. */
   readonly nextStep: string;
   /** Undefined if it is about the controllers, or about several topics. */
   readonly subject: ProblemSubject | undefined;
@@ -125,6 +125,6 @@ export interface Diagnosis {
   readonly notes: readonly ClusterProblem[];
   /** What may have problems that are not listed. */
   readonly unchecked: readonly { readonly part: string; readonly reason: string }[];
-  /** How many groups, queues, connectors, applications and mirrors were checked. Empty from an older broker. */
+  /** How many groups, queues, connectors, applications and mirrors were checked. */
   readonly checked: readonly { readonly kind: ProblemSubject['kind']; readonly count: number }[];
 }

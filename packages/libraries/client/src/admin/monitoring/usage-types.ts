@@ -72,7 +72,7 @@ export interface PartitionStorage {
   readonly localBytes: number;
   /** Number of offsets whose copy in the bucket is known to be missing or damaged. */
   readonly damagedOffsets: number;
-  /** The leader, and the followers that have reported to it. Empty if the leader runs version 0.1. */
+  /** The leader, and the followers that have reported to it. */
   readonly replicas: readonly {
     readonly brokerId: number;
     readonly localStartOffset: bigint;

@@ -73,7 +73,7 @@ async function askLeader(
   });
 }
 
-/** Judges by the metadata, for leaders that name no obstacles: those of the Kafka protocol, and of Moldau before 0.2. */
+/** Judges by the metadata, for leaders that name no obstacles: those of the Kafka protocol. */
 async function shortagesOf(
   source: ClientParts,
   admin: Describer,

@@ -27,7 +27,7 @@ export interface FoundOffset {
   readonly leaderEpoch: number;
   /** For the latest offset: why records do not reach consumers now, or empty. undefined if the leader does not say. */
   readonly obstacle?: string | undefined;
-  /** How far the leader has dropped tombstones and markers. undefined for Apache Kafka and brokers before 0.3. */
+  /** How far the leader has dropped tombstones and markers. undefined for Apache Kafka. */
   readonly purge?: PurgeState | undefined;
 }
 

@@ -178,7 +178,7 @@ describeBothWays('consumer', (way) => {
       until: [{ ...at, offset: 1n }],
     });
     expect(await cluster.settle(consumer.batches().next())).toMatchObject({ done: true });
-    const reason = expect.stringMatching(way === 'Kafka' ? /Fetch version 11/ : /older than 0.2/);
+    const reason = expect.stringMatching(way === 'Kafka' ? /Fetch version 11/ : /not confirmed/);
     expect(warn).toHaveBeenCalledWith('consumer.truncation_unchecked', expect.objectContaining({ reason }));
   });
 

@@ -1,7 +1,7 @@
 /** The configs of the cluster, of brokers and of topics have the same five routes. */
 
 import { type BrokerDescription, type ConfigDescription, type ConfigTarget, MoldauError } from '@moldau/client';
-import { idleTopicConfigs } from '@moldau/settings';
+import { idleTopicConfigs, isManagedConfig } from '@moldau/settings';
 import type { Route } from '../../app/route.ts';
 import { type AdminScope, adminRoute, type PathValues, requireFound } from '../admin-route.ts';
 import type { Links } from '../links.ts';
@@ -76,7 +76,10 @@ function routesOf(owner: Owner, path: string): Route[] {
         summary: `List the configs ${whose}`,
         response: listOf(ConfigData),
       },
-      async (request) => request.links.list(`${owner}Config`, await describe(request)),
+      async (request) => {
+        const listed = (await describe(request)).filter(({ name }) => !isManagedConfig(name));
+        return request.links.list(`${owner}Config`, listed);
+      },
     ),
     adminRoute(
       {

@@ -34,7 +34,7 @@ export function pointData(point: RestorePoint): RestorePointData {
   };
 }
 
-/** Returns null if an older broker has answered. */
+/** Returns null for Apache Kafka. */
 function scheduleOf({ entries }: ConfigDescription): BackupList['schedule'] {
   const [enable, interval, retention] = ['enable', 'interval.ms', 'retention.ms'].map(
     (config) => entries.find(({ name }) => name === `backup.${config}`)?.value,

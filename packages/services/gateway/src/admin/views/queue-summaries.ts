@@ -10,7 +10,7 @@ const COUNT_FIELDS = Object.keys(JobCounts.shape);
 /** A broker waits about 5 s for a silent leader, and then answers for the others. */
 const COUNT_TIMEOUT_MS = 6_000;
 
-/** Describes one queue or all. Kafka and older brokers only name them. @throws MoldauError */
+/** Describes one queue or all. The Kafka protocol only names them. @throws MoldauError */
 export async function summariseQueues(
   { admin }: AdminScope,
   id: string | undefined,

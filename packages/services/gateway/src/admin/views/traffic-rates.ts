@@ -1,6 +1,6 @@
 /**
- * The rates of the last seconds, which older brokers and a cluster without its first sample tell too. A rate needs two
- * counts, so the gateway keeps the last ones of each login.
+ * The rates of the last seconds, which a cluster without its first sample tells too. A rate needs two counts, so the
+ * gateway keeps the last ones of each login.
  */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { ratesSince } from '@moldau/admin-plans';

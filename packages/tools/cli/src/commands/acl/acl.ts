@@ -12,7 +12,7 @@ import {
   SCHEMAS_TOPIC,
 } from '../../input/acl-rights.ts';
 import type { Column } from '../../output/table.ts';
-import { clusterTraits, findQueueNames, queueRights } from './queue-rights.ts';
+import { findQueueNames, guardedSchemasTopic, queueRights } from './queue-rights.ts';
 
 /** Options of `acl create`, `delete` and `check`. */
 export interface AclOptions {
@@ -155,12 +155,12 @@ async function withQueueRights(context: Context, options: AclOptions): Promise<A
   }
   if (options.deny === true)
     throw usageError('--send and --work can only allow', 'deny single operations, such as --write TOPIC');
-  const traits = await clusterTraits(context, options.schemasTopic ?? SCHEMAS_TOPIC);
+  const schemasTopic = await guardedSchemasTopic(context, options.schemasTopic ?? SCHEMAS_TOPIC);
   const rights = [...options.rights];
   for (const name of names) {
     const queue = await findQueueNames(context, name);
     for (const role of ROLE_FLAGS.keys())
-      if (options[role]?.includes(name)) rights.push(...queueRights({ role, queue, setsUp: true }, traits));
+      if (options[role]?.includes(name)) rights.push(...queueRights({ role, queue, setsUp: true }, schemasTopic));
   }
   const distinct = new Map(rights.map((right) => [`${right.resource} ${right.operation}`, right]));
   return {

@@ -2,7 +2,6 @@
 import { topicNameProblem } from '@moldau/base';
 import type { AclOperation } from '@moldau/client';
 import { scheduleTopicOf } from '@moldau/client/parts';
-import { allowsQueueRecords } from '@moldau/metadata';
 import { usageError } from '../../cli-error.ts';
 import type { Context } from '../../context.ts';
 import type { QueueRole, Right } from '../../input/acl-rights.ts';
@@ -13,18 +12,13 @@ interface QueueNames {
   readonly deadLetterTopic: string;
 }
 
-/** What the rights for all queues of a cluster depend on. */
-interface ClusterTraits {
-  /** From level 18, brokers store declarations and make the ticks of schedules. */
-  readonly hasQueueRecords: boolean;
-  /** The topic whose ACLs the registry applies; undefined if no right is needed there. */
-  readonly schemasTopic: string | undefined;
-}
-
-/** @param setsUp whether the program creates the queue, and changes its declaration */
+/**
+ * @param setsUp whether the program creates the queue, and changes its declaration
+ * @param schemasTopic the result of {@link guardedSchemasTopic}
+ */
 export function queueRights(
   { role, queue, setsUp }: { readonly role: QueueRole; readonly queue: QueueNames; readonly setsUp: boolean },
-  { hasQueueRecords, schemasTopic }: ClusterTraits,
+  schemasTopic: string | undefined,
 ): Right[] {
   const rights: Right[] = [];
   const allow = (resource: string, ...operations: AclOperation[]): void => {
@@ -36,11 +30,6 @@ export function queueRights(
   if (role === 'send') {
     allow(topic, 'write');
     allow(`topic:${schedules}`, 'read', 'write', 'create', 'describe-configs');
-  } else if (!hasQueueRecords) {
-    allow(topic, 'write');
-    allow(`topic:${schedules}`, 'read', 'write');
-    allow(`group:${schedules}`, 'read');
-    allow(`txn:${schedules}`, 'write');
   }
   if (setsUp) {
     allow(topic, 'create');
@@ -53,18 +42,21 @@ export function queueRights(
   return rights;
 }
 
-/** @param schemasTopic false if the programs use no registry @throws MoldauError */
-export async function clusterTraits(context: Context, schemasTopic: string | false): Promise<ClusterTraits> {
+/**
+ * Returns the topic whose ACLs the registry applies; undefined if no right is needed there.
+ *
+ * @param schemasTopic false if the programs use no registry
+ * @throws MoldauError
+ */
+export async function guardedSchemasTopic(context: Context, schemasTopic: string | false): Promise<string | undefined> {
+  if (schemasTopic === false) return undefined;
   const admin = await context.admin();
-  const { levels } = await admin.describeFeatures(context.call);
-  const hasQueueRecords = allowsQueueRecords(new Map(levels.map(({ name, level }) => [name, level])));
-  if (schemasTopic === false) return { hasQueueRecords, schemasTopic: undefined };
   // The first ACL of a topic that is open to everyone would lock the registry out.
   const { allowed, reason } = await admin.checkAccess(
     { principal: 'User:*', operation: 'describe', resourceType: 'topic', resourceName: schemasTopic },
     context.call,
   );
-  return { hasQueueRecords, schemasTopic: allowed && reason === 'no-acl-found' ? undefined : schemasTopic };
+  return allowed && reason === 'no-acl-found' ? undefined : schemasTopic;
 }
 
 /** Returns the topics of a queue. One that does not exist yet has the default names. @throws CliError, MoldauError */

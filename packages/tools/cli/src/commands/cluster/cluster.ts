@@ -270,7 +270,7 @@ async function directoryCheck(context: Context, brokers: readonly BrokerDescript
       } catch (error) {
         const explained = explain(error);
         if (explained === undefined || explained.exitCode === EXIT.interrupted) throw error;
-        // An older broker without this call. Its offline replicas still appear in `offline-replicas`.
+        // A managed Kafka may lack this call. Its offline replicas still appear in `offline-replicas`.
         return explained.code === 'UNSUPPORTED_VERSION'
           ? []
           : [`broker ${brokerId} did not report its directories: ${explained.message}`];

@@ -1,7 +1,7 @@
 import { withoutUnit } from '@moldau/base';
 import type { ConfigTarget } from '@moldau/client';
 import { brokersText, shardsOfUnit } from '@moldau/metadata';
-import { CORDONED_LOG_DIRS, idleTopicConfigs } from '@moldau/settings';
+import { CORDONED_LOG_DIRS, idleTopicConfigs, isManagedConfig } from '@moldau/settings';
 import { CliError, EXIT, explain, usageError } from '../../cli-error.ts';
 import type { Context } from '../../context.ts';
 import { noteIdleCordons } from '../../moves/cordons.ts';
@@ -34,7 +34,9 @@ export async function getConfig(context: Context, target: ConfigTarget, wanted: 
   noteIdleConfigs(context, entries);
   return await context.show({
     kind: 'ConfigList',
-    items: entries.filter((entry) => wanted.length === 0 || wanted.includes(entry.name)),
+    items: entries.filter((entry) =>
+      wanted.length === 0 ? !isManagedConfig(entry.name) : wanted.includes(entry.name),
+    ),
     columns: [
       { header: 'NAME', value: (entry) => entry.name },
       { header: 'VALUE', value: (entry) => entry.value },

@@ -188,7 +188,7 @@ async function showAndCheck(
   for (const pile of piles) {
     const { topic, group, addressee } = pile;
     const target = present(targets.get(topic), 'the target of a pile');
-    // A client of 0.2 can list a deleted queue again.
+    // An operator can list a deleted queue again in `queue.groups`.
     if (!target.queues.includes(group) && deleted.some((queue) => queue.topic === topic && queue.group === group))
       throw usageError(
         `queue ${group} was deleted, so its jobs would run in other queues or in none: declare it again, discard its letters, or choose with --group, --to or --to-group`,

@@ -132,8 +132,7 @@ export async function control(
   const { killedPid, nodes, services = {} } = await askSupervisor(options.data ?? DATA_DEFAULT, action, options.node);
   if (killedPid !== undefined) context.note(`pid ${killedPid} was killed`);
   if (action === 'down') {
-    // A supervisor of an older version answers before it stops its nodes.
-    context.note(nodes.every(({ pid }) => pid === null) ? 'the cluster has stopped' : 'the cluster is stopping');
+    context.note('the cluster has stopped');
     await context.showNothing(NODES.kind);
     return EXIT.done;
   }

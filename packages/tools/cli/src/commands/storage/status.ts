@@ -1,4 +1,4 @@
-import { bytesText, counted, requiredLevel } from '@moldau/base';
+import { bytesText, counted } from '@moldau/base';
 import type { PartitionStorage, TopicStorage } from '@moldau/client';
 import type { Context } from '../../context.ts';
 import type { JsonError } from '../../output/json.ts';
@@ -40,8 +40,7 @@ export async function showStorage(
   const admin = await context.admin();
   const named = names.length === 0 ? [] : await admin.describeTopics([...new Set(names)], context.call);
   const { location, storeId, topics } = await admin.describeStorage(names, context.call);
-  if (location === '')
-    context.note(`the brokers have no bucket: they need remote.log.storage.url, and a start at ${requiredLevel(15)}`);
+  if (location === '') context.note('the brokers have no bucket: they need remote.log.storage.url');
   else context.note(`${counted(topics.length, 'tiered topic')} in ${location}/${storeId}`);
   const tiered = new Set(topics.map(({ name }) => name));
   for (const { name, partitions } of topics)

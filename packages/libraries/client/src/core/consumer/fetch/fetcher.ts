@@ -313,7 +313,7 @@ export class Fetcher {
     if (nowMs - state.heardMs >= SILENCE_MS) {
       if (state.reader.awaitsCheck) {
         const { topic, partition, position: offset } = state.reader;
-        const reason = 'the broker has not confirmed the leader epoch: it is older than 0.2, or does not answer';
+        const reason = 'the broker has not confirmed the leader epoch in time';
         this.#source.ports.logger.warn('consumer.truncation_unchecked', { topic, partition, offset, reason });
         this.#endCheck(state);
         return;

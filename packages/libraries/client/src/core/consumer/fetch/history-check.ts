@@ -10,7 +10,7 @@ export interface FetchedRange {
   readonly batches: readonly Pick<BatchHeader, 'baseOffset' | 'lastOffsetDelta' | 'recordCount'>[];
   /** The offset after the last record that consumers can read. */
   readonly end: Offset;
-  /** undefined for Apache Kafka, and for Moldau below level 18 of `metadata.version`. */
+  /** undefined for Apache Kafka. */
   readonly purge: PurgeState | undefined;
 }
 

@@ -29,7 +29,7 @@ export interface MembershipOptions {
    */
   readonly topics: readonly string[] | RegExp | ((topic: string) => boolean);
   /**
-   * Default `classic`. `consumer` needs Moldau with level 6 of `metadata.version`, or Kafka 4. The assignor and the times of
+   * Default `classic`. `consumer` needs Moldau or Kafka 4. The assignor and the times of
    * sessions and heartbeats are then settings of the brokers. A group changes its protocol when its members restart one
    * after the other.
    */

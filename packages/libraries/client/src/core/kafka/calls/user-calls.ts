@@ -42,8 +42,7 @@ export const USER_CALLS: readonly KafkaCall[] = [
     const { errorCode, errorMessage, digest, exported } = await ask(describeUserScramCredentials, () => request);
     throwRejection(errorCode, errorMessage);
     // Other brokers skip the tags that they do not know.
-    if (digest === '')
-      throw new RequestError('UNSUPPORTED_VERSION', 'Apache Kafka and earlier versions of Moldau do not export users');
+    if (digest === '') throw new RequestError('UNSUPPORTED_VERSION', 'Apache Kafka does not export users');
     const credentials = exported.map((each) => ({
       ...each,
       mechanism: MECHANISMS[each.mechanism] ?? 'unspecified',
@@ -57,7 +56,7 @@ export const USER_CALLS: readonly KafkaCall[] = [
     const { errorCode, errorMessage, hasTeams, memberships, superTeams, hasTokenTeams } = response;
     throwRejection(errorCode, errorMessage);
     if (hasTeams) return { memberships, superTeams, hasTokenTeams };
-    throw new RequestError('UNSUPPORTED_VERSION', 'Apache Kafka and earlier versions of Moldau have no teams');
+    throw new RequestError('UNSUPPORTED_VERSION', 'Apache Kafka has no teams');
   }),
 
   kafkaCall(ApiService.alterScramCredentials, async ({ upsertions, deletions }, context) => {

@@ -3,7 +3,7 @@ import { aclText } from '@moldau/metadata';
 import type { Context } from '../../../context.ts';
 import { SCHEMAS_TOPIC } from '../../../input/acl-rights.ts';
 import { aclOf, type Declaration, type DeclaredRights } from '../../../input/declaration.ts';
-import { clusterTraits, findQueueNames, queueRights } from '../../acl/queue-rights.ts';
+import { findQueueNames, guardedSchemasTopic, queueRights } from '../../acl/queue-rights.ts';
 
 /**
  * Adds the ACLs that the entries `send` and `work` stand for. They allow no change of a queue that the file declares.
@@ -14,7 +14,7 @@ export async function withGrants(context: Context, declared: Declaration): Promi
   const { users, teams, queues } = declared;
   const owners = [...users, ...teams];
   if (owners.every(({ grants }) => grants.length === 0)) return declared;
-  const traits = await clusterTraits(context, SCHEMAS_TOPIC);
+  const schemasTopic = await guardedSchemasTopic(context, SCHEMAS_TOPIC);
   const ofFile = new Map(
     queues.map(({ name, topic, rules }) => [name, { name, topic: topic.name, deadLetterTopic: rules.deadLetterTopic }]),
   );
@@ -25,7 +25,7 @@ export async function withGrants(context: Context, declared: Declaration): Promi
     const added = owner.grants.flatMap(({ role, queue: name, principal, host }) => {
       const rights = queueRights(
         { role, queue: present(all.get(name), 'the queue'), setsUp: !ofFile.has(name) },
-        traits,
+        schemasTopic,
       );
       return rights.map((right) => aclOf({ ...right, host, deny: false }, principal));
     });

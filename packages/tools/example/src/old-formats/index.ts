@@ -5,24 +5,10 @@
 import { existsSync } from 'node:fs';
 import { readFile, rm } from 'node:fs/promises';
 import path from 'node:path';
-import { type Client, MoldauError } from '@moldau/client';
-import { loadMarketData, type Price } from './market-data.ts';
-import { SIGNALS_ID } from './signals.ts';
-import { PRICES, type PriceEvent } from './topics.ts';
-
-export type Guarantee = 'exactly-once' | 'at-least-once';
-
-/** Such a folder may have a level of `metadata.version` without transactions. To raise it would end the way back. */
-export async function guaranteeOf(client: Client): Promise<Guarantee> {
-  await using producer = client.producer({ transactionalId: 'trading-probe' });
-  try {
-    await producer.transaction(() => undefined);
-    return 'exactly-once';
-  } catch (error) {
-    if (error instanceof MoldauError && error.code === 'INVALID_REQUEST') return 'at-least-once';
-    throw error;
-  }
-}
+import type { Client } from '@moldau/client';
+import { loadMarketData, type Price } from '../market-data.ts';
+import { SIGNALS_ID } from '../signals.ts';
+import { PRICES, type PriceEvent } from '../topics.ts';
 
 /**
  * Lets the topology continue where that strategy stopped, and deletes its file. Returns the number of prices that were
