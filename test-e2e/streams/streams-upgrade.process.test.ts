@@ -9,7 +9,7 @@ import { startCluster } from '@moldau/testing';
 import { expect, onTestFinished, test } from 'vitest';
 import { required, withPrograms } from '../support/installed.ts';
 import { combined, LoneNodes } from '../support/lone-nodes.ts';
-import { installOld, LEVEL_9_COMMIT, LEVEL_17_COMMIT } from '../support/old-version.ts';
+import { installOld, LEVEL_18_COMMIT } from '../support/old-version.ts';
 import { until } from '../support/until.ts';
 import { Running } from '../support/user-program.ts';
 
@@ -20,8 +20,8 @@ const NEW_PROGRAM = path.join(import.meta.dirname, 'upgrade/instance.ts');
 const TABLES_PROGRAM = path.join(import.meta.dirname, 'upgrade/tables.ts');
 
 test('streams: old and new instances share an application, and each window is emitted once and whole', async (context) => {
-  const old = await installOld(LEVEL_9_COMMIT);
-  if (old.missing !== undefined) return context.skip(`commit ${LEVEL_9_COMMIT} cannot be installed: ${old.missing}`);
+  const old = await installOld(LEVEL_18_COMMIT);
+  if (old.missing !== undefined) return context.skip(`commit ${LEVEL_18_COMMIT} cannot be installed: ${old.missing}`);
   // There the same program imports the old packages.
   const oldTests = { folder: path.join(old.folder, 'test-e2e') };
   const copied = required(await withPrograms(oldTests, { 'instance.ts': readFileSync(NEW_PROGRAM, 'utf8') }));
@@ -71,7 +71,6 @@ test('streams: old and new instances share an application, and each window is em
   await order(0);
   const second = start(NEW_PROGRAM, 'two');
   await until('both have two tasks', () => [first, second].every(({ output }) => output.endsWith('running 2\n')));
-  // One after the other, because the old version drops a backlog.
   for (const minute of [0, 1, 1, 2]) await order(minute);
   await closed(2);
 
@@ -85,13 +84,13 @@ test('streams: old and new instances share an application, and each window is em
 });
 
 test('streams: the previous release goes on with the state, offsets and manifest of this one', async (context) => {
-  const old = await installOld(LEVEL_17_COMMIT);
-  if (old.missing !== undefined) return context.skip(`commit ${LEVEL_17_COMMIT} cannot be installed: ${old.missing}`);
+  const old = await installOld(LEVEL_18_COMMIT);
+  if (old.missing !== undefined) return context.skip(`commit ${LEVEL_18_COMMIT} cannot be installed: ${old.missing}`);
   const oldTests = { folder: path.join(old.folder, 'test-e2e') };
   const copied = required(await withPrograms(oldTests, { 'tables.ts': readFileSync(TABLES_PROGRAM, 'utf8') }));
   const data = mkdtempSync(path.join(tmpdir(), 'moldau-streams-rollback-'));
   onTestFinished(() => rmSync(data, { recursive: true }));
-  // A node of the previous release forms a cluster of level 17.
+  // A node of the previous release forms a cluster of level 18.
   const nodes = new LoneNodes();
   onTestFinished(() => nodes.close());
   const port = await freePort(2);
@@ -144,7 +143,7 @@ test('streams: the previous release goes on with the state, offsets and manifest
   await producer.send('names', { key: 'bob', value: 'Bob' });
   await move(TABLES_PROGRAM, 'Linz', { Brno: 1n, Linz: 1n });
 
-  // All that the previous release does not know is there. LevelDB keeps its last writes uncompressed in `.log` files.
+  // Every optional field is there. LevelDB keeps its last writes uncompressed in `.log` files.
   const files = readdirSync(data, { recursive: true, encoding: 'utf8' });
   const writes = files.filter((name) => name.endsWith('.log')).map((name) => readFileSync(path.join(data, name)));
   expect(writes.join()).toContain('"marks":[["');

@@ -1,5 +1,5 @@
 import { RequestError, type RpcChannel } from '@moldau/base';
-import type { Client } from '@moldau/client';
+import { type Client, MoldauError } from '@moldau/client';
 import { LinkedAbortController, partsOf, SHARE_OFFSETS } from '@moldau/client/parts';
 import { MirrorApiService } from '@moldau/proto';
 import { expect, test, vi } from 'vitest';
@@ -44,7 +44,7 @@ test('too old: commands and copiers refuse such a target, and a copier begins af
     expect([copier.unreadable, await west.range('t')]).toEqual([expect.stringContaining('too old'), [0, 0]]);
     old.mockRestore();
     await world.expectEqual('t');
-    stop.abort(new Error('the test has ended'));
+    stop.abort(new MoldauError('CLOSED', 'the test has ended'));
     await running;
   }));
 
