@@ -111,8 +111,8 @@ test('topic plan: limits or leaves out what the target would reject', () => {
   };
   expect(plan.created).toEqual([{ name: 'a', partitions: 1, configs }]);
   expect(plan.problems).toEqual([
-    { topic: 'a', why: 'value', message: expect.stringContaining('max.message.bytes=2000000000') },
-    { topic: 'a', why: 'value', message: expect.stringContaining('is not copied') },
+    { topic: 'a', message: expect.stringContaining('max.message.bytes=2000000000') },
+    { topic: 'a', message: expect.stringContaining('is not copied') },
   ]);
   expect(plan.blocked).toMatchObject([{ topic: 'b', why: 'too-many' }]);
 });

@@ -96,6 +96,13 @@ describe('config', () => {
     expect((await cluster.run(['topic', 'config', 'set', 'orders', 'retention.ms'])).err).toContain('write NAME=VALUE');
   });
 
+  test('of a topic: what a mirror notes is shown only by name', async () => {
+    const cluster = await RealCluster.start();
+    await cluster.admin.alterConfigs([{ type: 'topic', name: 'orders', setting: 'mirror.link', value: 'dr' }]);
+    expect((await cluster.run(['topic', 'config', 'get', 'orders'])).out).not.toContain('mirror.');
+    expect((await cluster.run(['topic', 'config', 'get', 'orders', 'mirror.link'])).out).toMatch(/mirror.link +dr/);
+  });
+
   test('of a topic: a validation config without an effect gets a note', async () => {
     const cluster = await RealCluster.start();
     const notes = async (line: string) => (await cluster.run(['topic', ...line.split(' ')])).err;

@@ -139,6 +139,13 @@ describe.each(['grpc', 'kafka'] as const)('admin routes over %s', (protocol) => 
     await soon('/topic-summaries').toMatchObject({ data: expect.arrayContaining([expect.objectContaining(summary)]) });
   });
 
+  test('what a mirror notes on a topic is shown only by name', async () => {
+    const path = `/topics/${named('noted')}/configs`;
+    await cluster.createTopic(named('noted'), { configs: { 'mirror.link': 'dr' } });
+    await soon(`${path}/mirror.link`).toMatchObject({ value: 'dr' });
+    expect(JSON.stringify(await api.get(path))).not.toContain('"mirror.link"');
+  });
+
   test('a tiered topic has a size in the bucket, which is known only over gRPC', async () => {
     const path = `/topics/${named('tiered')}`;
     await filledTopic(named('tiered'));

@@ -91,6 +91,12 @@ test.each([false, true])('unlisted groups: check and failover name the right tha
   MirrorWorld.run(WORLD, async (world) => {
     await start(world);
     if (has) await world.east.admin.deleteAcls([DENIAL]);
+    const { describeConfigs } = Admin.prototype;
+    // A mirror tells Apache Kafka by the lack of this config.
+    using _ = vi.spyOn(Admin.prototype, 'describeConfigs').mockImplementation(async function (this: Admin, ...args) {
+      const described = await describeConfigs.apply(this, args);
+      return described.map((it) => ({ ...it, entries: it.entries.filter(({ name }) => name !== 'durability') }));
+    });
     const connect = world.clusters.bind(world);
     world.clusters = (...sites) => {
       const clusters = connect(...sites);
