@@ -144,3 +144,33 @@ test('idle groups: a share group without a queue is warned, and told what it has
   await work('last');
   await soon().toMatchObject([{ ...lost, severity: 'warning' }]);
 });
+
+test('idle groups: one beside a worker is told of the records that it has lost behind a waiting job', async () => {
+  await using cluster = await startCluster({
+    topics: [{ name: 'orders', partitions: 1 }],
+    settings: { 'series.step.ms': 1_000, 'log.cleaner.backoff.ms': 200 },
+  });
+  const client = cluster.client();
+  const send = (value: string, options = {}) =>
+    client.producer(CODECS).send('orders', { value, timestamp: cluster.clock.now() }, options);
+  const work = async (job: string): Promise<void> => {
+    await send(job);
+    const done: unknown[] = [];
+    await using _worker = client.worker('orders', { group: 'mailers', ...CODECS }, (each) => done.push(each.value));
+    await expect.poll(() => done, { timeout: 30_000 }).toEqual([job]);
+  };
+  await send('reminder', { delay: '90d' });
+  await commit(client, 'billing');
+  await work('x'.repeat(100_000));
+  await pass(cluster, 8);
+  await work('y'.repeat(100_000));
+  const lost = async () => {
+    await pass(cluster, 0.25);
+    const { problems } = await client.admin().diagnose({ groupId: 'billing' });
+    return problems.find(({ kind }) => kind === 'group-lost-records');
+  };
+  await expect.poll(lost, { timeout: 30_000, interval: 500 }).toMatchObject({
+    summary: 'group billing has lost up to 2 records of orders',
+    nextStep: expect.stringContaining('--topics orders:0 --to 2'),
+  });
+});

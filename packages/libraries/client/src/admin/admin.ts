@@ -861,7 +861,7 @@ export class Admin {
    * Stores the declaration of a queue on a topic that exists. The default `mode` is `update`. Programs call
    * `client.ensureQueue`, which also creates the topics. Needs gRPC addresses.
    *
-   * @throws MoldauError UNSUPPORTED_VERSION below level 18, POLICY_VIOLATION if another topic has the queue
+   * @throws MoldauError UNSUPPORTED_VERSION with `kafka://` addresses, POLICY_VIOLATION if another topic has the queue
    */
   async declareQueue(
     declaration: QueueDeclaration,
@@ -877,7 +877,7 @@ export class Admin {
   /**
    * Returns the stored declarations of the queues of these topics. A queue that a client of 0.2 has set up may have none.
    *
-   * @throws MoldauError UNSUPPORTED_VERSION below level 18, and with `kafka://` addresses
+   * @throws MoldauError UNSUPPORTED_VERSION with `kafka://` addresses
    */
   async queueDeclarations(topics: readonly string[], options: AdminOptions = {}): Promise<readonly QueueDeclaration[]> {
     this.#warn('queueDeclarations', options, CALL_OPTIONS);
@@ -943,7 +943,7 @@ export class Admin {
    * Stops the delivery of jobs to a share group, which need not exist yet. Workers finish the jobs that they have. Resolves when
    * all brokers in service know it. Needs gRPC addresses.
    *
-   * @throws MoldauError INVALID_CONFIG below level 17 of `metadata.version`
+   * @throws MoldauError UNSUPPORTED_VERSION with `kafka://` addresses
    */
   async pauseQueue(group: string, options: AdminOptions = {}): Promise<void> {
     this.#checkChange('pauseQueue', options, CALL_OPTIONS);

@@ -8,7 +8,7 @@ export interface QueueCounts {
   readonly delayed: number;
   /** Jobs that workers have. */
   readonly running: number;
-  /** Jobs that were given up since the offsets of the group were last set. Undefined below level 12 of `metadata.version`. */
+  /** Jobs that were given up since the offsets of the group were last set. */
   readonly failed: number | undefined;
   /** Jobs that were deleted from their topic before they were done, usually by retention. Counted as `failed` is. */
   readonly deleted: number | undefined;
