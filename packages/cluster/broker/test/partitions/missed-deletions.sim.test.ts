@@ -1,5 +1,5 @@
 import { SINK_OFFSET_PREFIX } from '@moldau/base';
-import { type Consumer, MissedDeletionsError, string } from '@moldau/client';
+import { type Consumer, type GroupOptions, MissedDeletionsError, string } from '@moldau/client';
 import { expect, test } from 'vitest';
 import { AbsenceWorld } from './absence-world.ts';
 
@@ -32,7 +32,7 @@ async function prepared(): Promise<AbsenceWorld> {
 }
 
 /** Returns the key that a new member of the group gets first. */
-function restarted(world: AbsenceWorld, options: { readonly onOffsetOutOfRange?: 'earliest' } = {}) {
+function restarted(world: AbsenceWorld, options: Partial<GroupOptions<string, string>> = {}) {
   const read = async () => {
     await using consumer = world.user.consumer({ ...MEMBER, ...options });
     return await nextKey(consumer);
@@ -95,4 +95,51 @@ test('missed deletions: the commits of a sink are checked too, and an applicatio
   await expect(world.settle(nextKey(world.user.consumer({ ...MEMBER, group: 'sink' })))).rejects.toThrow(
     MissedDeletionsError,
   );
+});
+
+/** Lets a member run for longer than `autoCommitIntervalMs`, without a record. */
+async function idled(world: AbsenceWorld, options: Partial<GroupOptions<string, string>> = {}): Promise<void> {
+  const consumer = world.user.consumer({ ...MEMBER, ...options });
+  await world.settle(consumer.start());
+  await world.run(6000);
+  await world.settle(consumer.close());
+}
+
+test('missed deletions: a stored start needs the later tombstones, unless it is the start of the log', async () => {
+  const world = await prepared();
+  world.controller.setConfig('q', 'cleanup.policy', 'compact,delete');
+  await world.run(500);
+  await world.settle(world.user.admin().deleteRecords([{ ...AT, before: 1n }]));
+  await idled(world, { autoOffsetReset: 'latest' });
+  await idled(world, { group: 'whole', autoCommit: false });
+  await purgeBob(world);
+  await expect(restarted(world)).rejects.toThrow(MissedDeletionsError);
+  expect(await restarted(world, { group: 'whole' })).toBe('amy');
+});
+
+test.each([1n, 3n])('missed deletions: the set offset %s is checked once a member has been there', async (offset) => {
+  const world = await prepared();
+  await world.settle(world.user.admin().alterGroupOffsets('g', [{ ...AT, offset }]));
+  await idled(world, { autoCommit: false });
+  await purgeBob(world);
+  await expect(restarted(world)).rejects.toThrow(MissedDeletionsError);
+  await world.settle(world.user.admin().alterGroupOffsets('g', [{ ...AT, offset: 1n }]));
+  await idled(world, { autoCommit: false });
+  expect(await restarted(world)).toBe('amy');
+});
+
+test("missed deletions: a commit with the application's metadata is checked, except in a first read", async () => {
+  const world = await prepared();
+  const commitNext = async (group: string): Promise<string | null> => {
+    await using consumer = world.user.consumer({ ...MEMBER, group, autoCommit: false });
+    for await (const { key, offset } of consumer) {
+      await consumer.commit([{ ...AT, offset: offset + 1n, metadata: 'mine' }]);
+      return key;
+    }
+    return null;
+  };
+  await world.settle(commitNext('early'));
+  await purgeBob(world);
+  await expect(world.settle(commitNext('early'))).rejects.toThrow(MissedDeletionsError);
+  expect([await world.settle(commitNext('late')), await world.settle(commitNext('late'))]).toEqual(['ann', 'amy']);
 });

@@ -37,7 +37,7 @@ export const CONSUMER_FIELDS: Fields<{
 }> = {
   'consumer.override.auto.offset.reset': field.choice(['earliest', 'latest', 'none'], {
     ...client,
-    doc: 'Where a partition without a committed offset starts.',
+    doc: 'Where the sink starts in a topic without a committed offset.',
     default: 'earliest',
   }),
   'consumer.override.group.id': field.string({ ...client, doc: 'The group. Default: `connect-NAME`.', default: '' }),

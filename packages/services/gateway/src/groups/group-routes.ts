@@ -23,7 +23,7 @@ const subscription = {
   from: z
     .enum(['earliest', 'latest'])
     .default('earliest')
-    .openapi({ description: 'Where a partition without a committed offset begins.' }),
+    .openapi({ description: 'Where the group begins in a topic without a committed offset.' }),
   isolation: Isolation,
 };
 const Subscribe = z.strictObject(subscription).openapi('Subscription');

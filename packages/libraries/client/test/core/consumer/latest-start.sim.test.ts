@@ -35,3 +35,41 @@ test('latest: a member gets all records of a topic that is created after its sta
   const seen = scene.follow(consumer);
   await scene.until(() => seen() === 'ab');
 });
+
+for (const autoOffsetReset of ['latest', { durationMs: 1_000 }] as const) {
+  test(`latest: a stopped group with ${JSON.stringify(autoOffsetReset)} gets all records of an added partition`, async (scene) => {
+    await scene.write('ab');
+    await scene.wait(2_000);
+    const first = scene.member({ autoOffsetReset });
+    await first.start();
+    await first.close();
+    await scene.admin.createPartitions([{ name: scene.topic, partitions: 3 }]);
+    await scene.write('cd', 2);
+    await scene.wait(2_000);
+    const seen = scene.follow(scene.member({ autoOffsetReset }));
+    await scene.until(() => seen() === 'cd');
+  });
+}
+
+test('latest: a member of a new group does not take the stored start of another for an earlier read', async (scene) => {
+  await scene.write('ab', 0);
+  await scene.write('ab', 1);
+  const members = [0, 1].map(() => scene.member({ autoOffsetReset: 'latest' }));
+  await Promise.all(members.map((each) => each.start()));
+  const seen = members.map((each) => scene.follow(each));
+  await scene.write('c', 0);
+  await scene.write('c', 1);
+  await scene.until(() => seen.map((each) => each()).join('') === 'cc');
+});
+
+sceneTests(95, ['Kafka'])('earliest: a start that is found late is committed too', async (scene) => {
+  await scene.write('a');
+  scene.rules.intercept = ({ api }) => (api.name === 'ListOffsets' ? 'close' : undefined);
+  const consumer = scene.member({ autoCommit: false });
+  await consumer.start();
+  expect(await scene.committed()).toBeUndefined();
+  scene.rules.intercept = undefined;
+  const seen = scene.follow(consumer);
+  await scene.until(() => seen() === 'a');
+  expect(await scene.committed()).toBe(0n);
+});

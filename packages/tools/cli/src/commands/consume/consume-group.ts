@@ -59,14 +59,14 @@ export async function placesOfGroup(
   const offsets = await (await context.admin()).listGroupOffsets(options.group, context.call);
   const committed = new Map(offsets.map((each) => [keyOf(each), each.offset]));
   context.note(`--dry-run: this reads from the offsets of ${options.group}, and neither joins nor commits`);
-  return places.map((place) => {
-    const offset = committed.get(keyOf(place)) ?? -1n;
-    return offset < 0n ? place : { ...place, start: offset };
-  });
+  const begun = new Set(offsets.map(({ topic }) => topic));
+  return places.map((place) =>
+    begun.has(place.topic) ? { ...place, start: committed.get(keyOf(place)) ?? place.first } : place,
+  );
 }
 
 /**
- * Returns where the group starts in partitions without a committed offset.
+ * Returns where the group starts in topics without a committed offset.
  *
  * @throws CliError for options that do not go with a group
  */
@@ -80,7 +80,7 @@ function resetOf({ offset: text, partitions, untilEnd }: ConsumeOptions): Offset
   if (place.kind === 'end' && place.minus === 0n) return 'latest';
   if (place.kind === 'time') return { durationMs: Math.max(Date.now() - place.timestamp, 1) };
   throw usageError(
-    `with -g, -O is the start of partitions without a committed offset: ${JSON.stringify(text)} is not allowed there`,
+    `with -g, -O is the start of topics without a committed offset: ${JSON.stringify(text)} is not allowed there`,
     'write start, end or @TIME; npx moldau group seek moves a group to other offsets',
   );
 }

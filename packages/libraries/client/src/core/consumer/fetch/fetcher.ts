@@ -389,7 +389,8 @@ export class Fetcher {
       readCommitted: this.#options.isolation === 'read-committed',
       rack: state.leaderOnlyUntilMs === undefined ? this.#options.rack : '',
       keepsTombstones: this.#checksDeletions || this.#options.history?.(reader) !== undefined,
-      confirm: reader.awaitsCheck,
+      // The commits of a member need its clean offset, also if no record follows.
+      confirm: reader.awaitsCheck || (this.#options.group !== undefined && this.#checksDeletions && reader.cleanOffset === undefined),
     };
     state.creditBytes = wanted.creditBytes + reader.waitingBytes;
     state.phase = 'subscribed';
@@ -420,8 +421,12 @@ export class Fetcher {
   #isAdmitted(state: FetchState, push: FetchPush, topicId: string): boolean {
     const { reader } = state;
     const history = this.#options.history?.(reader);
-    if (history === undefined)
-      return push.records.length === 0 || (this.#isSameLog(state, topicId) && this.#hasMissedNothing(state, push));
+    if (history === undefined) {
+      if (push.records.length > 0) return this.#isSameLog(state, topicId) && this.#hasMissedNothing(state, push);
+      // A reader at the end needs all tombstones that follow.
+      if (reader.receiveOffset >= endOf(push)) reader.cleanOffset ??= 0;
+      return true;
+    }
     const batches = splitOrNothing(push.records)?.map(({ header }) => header) ?? [];
     const verdict = history.admit({
       topicId,
@@ -441,9 +446,11 @@ export class Fetcher {
   }
 
   /** Fails a reader if the log has dropped tombstones or finished jobs that it has not read, and may need. */
-  #hasMissedNothing(state: FetchState, { purge }: FetchPush): boolean {
+  #hasMissedNothing(state: FetchState, { purge, logStartOffset }: FetchPush): boolean {
     if (purge === undefined || !this.#checksDeletions) return true;
     const { reader } = state;
+    // A reader that was put at the start of the log has nothing that a tombstone could delete.
+    if (reader.receiveEpoch < 0 && reader.receiveOffset <= logStartOffset) reader.cleanOffset = undefined;
     const { topic, partition, receiveOffset: offset, cleanOffset } = reader;
     if (continuesHistory({ position: offset, cleanOffset }, { ...purge, purgeOffset: purge.lossOffset })) {
       reader.cleanOffset = cleanOffsetAfterRead(reader, purge);
@@ -651,6 +658,7 @@ export class Fetcher {
         for (const [index, state] of states.entries()) {
           const offset = offsets[index];
           if (!still(state) || offset === undefined) continue;
+          if (state.reader.start === 'latest') state.reader.cleanOffset = 0;
           state.reader.startAt(offset);
           this.#events.onMoved();
           state.failedAttempts = 0;

@@ -75,7 +75,7 @@ export class PartitionReader {
   withheld = false;
   /** Whether delivery is stopped until the group has stored the position. */
   isUnstored = false;
-  /** The reader needs no tombstone below this offset. Undefined while it has read nothing that one could delete. */
+  /** The reader needs no tombstone below this offset. Undefined until it has heard from the log at its start. */
   cleanOffset: Offset | undefined;
   /** Id of the topic. A topic that was created again under the same name has another id. */
   topicId = '';

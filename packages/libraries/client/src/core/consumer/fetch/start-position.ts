@@ -10,7 +10,7 @@ export type StartFrom = 'earliest' | 'latest' | bigint | { readonly timestamp: n
 /** What a consumer does when the log does not contain its position: it fails, or skips to an end of the log. */
 export type OnOffsetOutOfRange = 'fail' | 'earliest' | 'latest';
 
-/** Start position of partitions without a committed offset. */
+/** Where a group starts in a topic in which it has no offset. */
 export type OffsetReset =
   | 'earliest'
   | 'latest'

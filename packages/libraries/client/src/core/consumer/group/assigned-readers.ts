@@ -20,7 +20,7 @@ export async function assignedReaders(
   options: CoordinatorOptions & {
     readonly autoOffsetReset: OffsetReset;
     readonly autoCommit: boolean;
-    /** Whether a partition was created after this member had started. */
+    /** Whether a partition without an offset is newer than the group. */
     readonly isAdded: (partition: PartitionName) => boolean;
     readonly onUnreadable: OnUnreadable | undefined;
   },
@@ -45,8 +45,8 @@ export async function assignedReaders(
     const { topic, partition } = name;
     const found = committed.get(partitionKey(name));
     const { autoOffsetReset: reset, onUnreadable } = options;
-    // All records of an added partition are later than the member's `latest`.
-    const isFromFirst = reset === 'none' || (reset === 'latest' && options.isAdded(name));
+    // All records of an added partition are later than the start that the group has chosen.
+    const isFromFirst = reset === 'none' || options.isAdded(name);
     const start = found?.offset ?? (isFromFirst ? 'earliest' : startAfterReset(reset, ports.clock.wallMs()));
     const reader = new PartitionReader(topic, partition, { start, onUnreadable });
     reader.topicId = metadata.topic(topic)?.topicId ?? '';

@@ -32,8 +32,8 @@ export interface Commit {
 }
 
 interface Stored extends Omit<Commit, 'reader'> {
-  /** Whether an operator or another client has stored it. It is committed again, so that it gets the marks of a member. */
-  readonly isUnmarked?: boolean;
+  /** The metadata with its marks, as the coordinator has it. */
+  readonly marked: string;
 }
 
 /** Identity of the member at the time of a commit. */
@@ -76,7 +76,7 @@ export class Committer {
   readonly #refused: (code: ErrorCode, generation: number) => void;
   readonly #committed = new WeakMap<PartitionReader, Stored>();
   /** The latest commit of each partition, which may still wait or have an unknown outcome. */
-  readonly #requested = new WeakMap<PartitionReader, Stored>();
+  readonly #requested = new WeakMap<PartitionReader, Commit>();
   /** Member id of the last attempt outside of a transaction that got no response. */
   #unansweredMemberId: string | undefined;
   #last: Promise<void> = Promise.resolve();
@@ -112,12 +112,13 @@ export class Committer {
   /** Remembers that a new reader is at the committed offset, which has this stored metadata. */
   found(reader: PartitionReader, metadata: string): void {
     const place = { offset: reader.position, leaderEpoch: reader.positionEpoch };
-    this.#committed.set(reader, { place, metadata: withoutMarks(metadata), isUnmarked: metadata === '' });
+    this.#committed.set(reader, { place, metadata: withoutMarks(metadata), marked: metadata });
   }
 
   /** Remembers the committed offset of a partition. */
-  isCommitted({ reader, place, metadata }: Commit): void {
-    this.#committed.set(reader, { place, metadata });
+  isCommitted(commit: Commit, marked: string = toWire(commit).metadata): void {
+    const { reader, place, metadata } = commit;
+    this.#committed.set(reader, { place, metadata, marked });
     this.#readers.uncommitted.committed(reader, place);
   }
 
@@ -135,7 +136,7 @@ export class Committer {
       const committed = this.#committed.get(reader);
       const requested = this.#requested.get(reader) ?? committed;
       const isSame = committed?.place.offset === place.offset && requested?.place.offset === place.offset;
-      return isSame && !committed.isUnmarked ? [] : [{ reader, place, metadata: '' }];
+      return isSame && hasMarks(reader, committed) ? [] : [{ reader, place, metadata: '' }];
     });
   }
 
@@ -149,7 +150,7 @@ export class Committer {
       if (committed === undefined) return [];
       const { metadata } = committed;
       const place = reader.pastMarkers(committed.place);
-      if (place.offset === committed.place.offset && !committed.isUnmarked) return [];
+      if (place.offset === committed.place.offset && hasMarks(reader, committed)) return [];
       // A commit with an open outcome must not be undone.
       const requested = this.#requested.get(reader) ?? committed;
       const isSame = requested.metadata === metadata && reader.pastMarkers(requested.place).offset === place.offset;
@@ -232,9 +233,10 @@ export class Committer {
     const { groupId } = this.#coordinator;
     const { isSettled: wasSettled, ...member } = this.#member();
     const now = commits.slice(0, OFFSETS_PER_REQUEST);
+    const offsets = now.map(toWire);
     let codes: readonly number[];
     try {
-      codes = await this.#send({ groupId, ...member, offsets: now.map(toWire) }, limits);
+      codes = await this.#send({ groupId, ...member, offsets }, limits);
     } catch (error) {
       if (!(error instanceof MoldauError)) throw error;
       return { left: commits, failure: error };
@@ -245,7 +247,7 @@ export class Committer {
       const number = codes[index] ?? NO_ERROR;
       if (number === NO_ERROR) {
         // A transaction may still be aborted.
-        if (limits.transaction === undefined) this.isCommitted(each);
+        if (limits.transaction === undefined) this.isCommitted(each, offsets[index]?.metadata);
         continue;
       }
       failed.push(each);
@@ -307,10 +309,15 @@ export function isLoss(error: unknown): boolean {
   return error instanceof MoldauError && (error.code === 'ILLEGAL_GENERATION' || error.code === 'UNKNOWN_MEMBER_ID');
 }
 
+/** Whether an offset has the marks that this member would give it. If not, as after an operator's seek, it is committed again. */
+function hasMarks({ cleanOffset }: PartitionReader, { place, metadata, marked }: Stored): boolean {
+  return withMarks(place, metadata, cleanOffset).metadata === marked;
+}
+
 function toWire({ reader, place, metadata: given }: Commit) {
-  const { topic, topicId, partition } = reader;
-  const { offset, leaderEpoch } = place;
-  const metadata = withMarks(given, { cleanOffset: reader.cleanOffset, offset });
+  const { topic, topicId, partition, cleanOffset } = reader;
+  const { offset } = place;
+  const { leaderEpoch, metadata } = withMarks(place, given, cleanOffset);
   // Uses the topic id, because offsets of a deleted topic are invalid in a new topic of the same name.
   return { topic: topicId === '' ? topic : '', topicId, partition, offset, leaderEpoch, metadata };
 }

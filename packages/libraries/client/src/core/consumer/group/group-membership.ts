@@ -65,6 +65,8 @@ export class GroupMembership {
   #busySinceMs = Infinity;
   #isClosing = false;
   #isStoring = false;
+  /** Readers whose starts are stored later, because they are not known yet. Only their own records wait for that. */
+  readonly #unlocated = new Set<PartitionReader>();
   /** Number of requests and changes that are under way. */
   #backgroundCount = 0;
   #commitAtMs: number;
@@ -122,9 +124,22 @@ export class GroupMembership {
    */
   async start(): Promise<void> {
     await this.#source.metadata.patiently(() => this.#topics.look(this.#aborter), { signal: this.#aborter });
+    const reset = this.#settings.autoOffsetReset;
+    if (reset !== 'earliest' && reset !== 'none') await this.#findBegunTopics();
     this.#run(this.#member.start(this.#nowMs()));
     await abortable(this.#started.promise, this.#aborter);
     this.throwFailure();
+  }
+
+  /** Must precede the join. After it, the offsets may be the starts of other members of a new group. @throws MoldauError */
+  async #findBegunTopics(): Promise<void> {
+    const signal = this.#aborter;
+    const fetch = (): Promise<readonly CommittedOffset[]> =>
+      fetchCommitted(this.#coordinator, undefined, { timeoutMs: COMMIT_TIMEOUT_MS, signal }).catch((error: unknown) =>
+        error instanceof MoldauError && error.code === 'FAILOVER' ? fetch() : Promise.reject(error),
+      );
+    const found = await this.#source.metadata.patiently(fetch, { timeoutMs: Infinity, signal });
+    this.#topics.begunAt(found.filter(({ offset }) => offset !== undefined));
   }
 
   get hasFailed(): boolean {
@@ -378,7 +393,7 @@ export class GroupMembership {
     }
     if (this.#member.state === 'left' && !effects.some(({ kind }) => kind === 'leave')) this.#left.resolve();
     if (this.#member.state === 'stable') {
-      if (!this.#hooks.readers.all.some((reader) => reader.isUnstored)) this.#started.resolve();
+      if (this.#unstored.length === 0) this.#started.resolve();
       this.#checkTopics();
     }
     this.#arm();
@@ -421,10 +436,27 @@ export class GroupMembership {
     this.#joinIfOut();
   }
 
+  get #unstored(): readonly PartitionReader[] {
+    return this.#hooks.readers.all.filter((reader) => reader.isUnstored && !this.#unlocated.has(reader));
+  }
+
   #storeStartsSoon(): void {
-    const unstored = this.#hooks.readers.all.filter((reader) => reader.isUnstored);
+    const unstored = this.#unstored;
     if (unstored.length === 0 || this.#isStoring) return;
-    this.#runInBackground(this.#store(unstored, () => this.#partitions.storeStarts(unstored)));
+    this.#runInBackground(this.#storeStarts(unstored));
+  }
+
+  async #storeStarts(unstored: readonly PartitionReader[]): Promise<void> {
+    await this.#store(unstored, async () => {
+      for (const reader of await this.#partitions.storeStarts(unstored)) this.#unlocated.add(reader);
+    });
+    await Promise.all(unstored.filter((each) => this.#unlocated.has(each)).map((each) => this.#storeWhenLocated(each)));
+  }
+
+  async #storeWhenLocated(reader: PartitionReader): Promise<void> {
+    await this.#hooks.readers.located([reader]);
+    this.#unlocated.delete(reader);
+    if (!this.#isClosing) this.#storeStartsSoon();
   }
 
   /** An offset before records that nobody has to process would look like a loss, once retention has removed them. */
@@ -441,7 +473,7 @@ export class GroupMembership {
     this.#isStoring = true;
     for (const reader of readers) reader.isUnstored = true;
     await commit();
-    for (const reader of readers) reader.isUnstored = false;
+    for (const reader of readers) reader.isUnstored = this.#unlocated.has(reader);
     this.#isStoring = false;
     // An attempt without a response could arrive after a transaction, and set its offsets back.
     const mustFence = this.mustBeReplaced && !this.#settings.autoCommit && !this.#isClosing;

@@ -35,8 +35,8 @@ export interface MembershipOptions {
    */
   readonly groupProtocol?: GroupProtocolName;
   /**
-   * Where a partition without a committed offset begins. Default `earliest`, so that the group skips no records. The
-   * start is committed, also without `autoCommit`.
+   * Where the group begins in a topic in which it has no offset. Default `earliest`, so that it skips no records. The
+   * start is committed, also without `autoCommit`. Partitions that are added later are read from their start.
    */
   readonly autoOffsetReset?: OffsetReset;
   /**

@@ -1,22 +1,25 @@
 // What a member adds to the metadata of its commits.
 //
-// - A member that is still in its first read of a compacted partition is before tombstones that were dropped long ago. It
-//   needs none of them, and says so to the member that goes on there.
+// - Whoever goes on at a member's commit needs all later tombstones, unless the commit has a clean offset. That is so in
+//   the first read of a compacted partition, which is before tombstones that were dropped long ago. It is -1 until the
+//   member has heard from the log.
 // - Each member tells `dead-letter resend` that it passes over the letters of other groups.
 import { type Offset, SINK_OFFSET_PREFIX, stringifiable } from '@moldau/base';
 import { OBEYS_ADDRESSES } from '@moldau/records';
 import type { CommittedOffset } from '../../cluster/coordinator/committed-offset.ts';
+import type { Place } from '../fetch/partition-reader.ts';
 
-const MARKS = new RegExp(`(?:^| )(?:moldau\\.clean\\.offset=(\\d{1,15}) )?${OBEYS_ADDRESSES}$`);
+const MARKS = new RegExp(`(?:^| )(?:moldau\\.clean\\.offset=(-1|\\d{1,15}) )?${OBEYS_ADDRESSES}$`);
 
-/** Returns the metadata for a commit of this offset. */
-export function withMarks(
-  metadata: string,
-  of: { readonly cleanOffset: Offset | undefined; readonly offset: Offset },
-): string {
-  if (!takesMarks(metadata)) return metadata;
-  const { cleanOffset = 0, offset } = of;
-  return `${metadata}${cleanOffset > offset ? ` moldau.clean.offset=${cleanOffset}` : ''} ${OBEYS_ADDRESSES}`.trimStart();
+type Marked = Pick<CommittedOffset, 'leaderEpoch' | 'metadata'>;
+
+/** Returns what a commit stores beside its offset. */
+export function withMarks({ offset, leaderEpoch }: Place, metadata: string, cleanOffset: Offset | undefined): Marked {
+  const isFirstRead = cleanOffset === undefined ? leaderEpoch < 0 && offset > 0 : cleanOffset > offset;
+  // Only the lack of an epoch is left to tell of a first read.
+  if (!takesMarks(metadata)) return { leaderEpoch: isFirstRead ? -1 : leaderEpoch, metadata };
+  const clean = isFirstRead ? ` moldau.clean.offset=${cleanOffset ?? -1}` : '';
+  return { leaderEpoch, metadata: `${metadata}${clean} ${OBEYS_ADDRESSES}`.trimStart() };
 }
 
 /** Returns a stored offset as the application has committed it. */
@@ -30,12 +33,13 @@ export function withoutMarks(metadata: string): string {
 }
 
 /**
- * Returns the offset below which a reader that resumes here needs no tombstone; undefined if the commit cannot tell. An
- * offset without an epoch was set, and not reached by reading.
+ * Returns the offset below which a reader that resumes here needs no tombstone; undefined if it begins a first read. An
+ * offset with neither marks nor an epoch was set, and not reached by reading.
  */
-export function cleanOffsetOf({ leaderEpoch, metadata }: CommittedOffset): Offset | undefined {
-  if (leaderEpoch < 0 || !takesMarks(withoutMarks(metadata))) return undefined;
-  return Number(MARKS.exec(metadata)?.[1] ?? 0);
+export function cleanOffsetOf({ leaderEpoch, metadata }: Marked): Offset | undefined {
+  if (withoutMarks(metadata) === metadata) return leaderEpoch < 0 ? undefined : 0;
+  const cleanOffset = Number(MARKS.exec(metadata)?.[1] ?? 0);
+  return cleanOffset < 0 ? undefined : cleanOffset;
 }
 
 /** An application's own metadata must come back unchanged. */

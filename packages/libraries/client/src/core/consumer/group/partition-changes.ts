@@ -19,7 +19,7 @@ export interface ChangeParts {
   readonly readers: ReaderSet;
   readonly onUnreadable: OnUnreadable | undefined;
   readonly listener: RebalanceListener;
-  /** Whether a partition was created after this member had started. */
+  /** Whether a partition without an offset is newer than the group. */
   readonly isAdded: (partition: PartitionName) => boolean;
   /** Whether the member belongs to a generation, so that its partitions are its own. */
   readonly isMember: () => boolean;
@@ -81,11 +81,11 @@ export class PartitionChanges {
 
   /**
    * Commits the first positions of these readers. Without that, the next member would look up a later start, and skip the
-   * records between.
+   * records between. Returns those that are left out, because their earliest offset is still unknown.
    *
    * @throws MoldauError
    */
-  async storeStarts(unstored: readonly PartitionReader[]): Promise<void> {
+  async storeStarts(unstored: readonly PartitionReader[]): Promise<readonly PartitionReader[]> {
     const { readers, committer, aborter } = this.#of;
     const waiting = new LinkedAbortController(aborter);
     await Promise.race([readers.located(unstored), delay(this.#source.ports.timers, LOCATE_MS_MAX, waiting)]);
@@ -93,12 +93,12 @@ export class PartitionChanges {
     waiting.unlink();
     for (;;) {
       await readers.located(unstored.filter(({ start }) => start !== 'earliest'));
-      const open = unstored.filter(
-        (each) => readers.has(each) && each.start === undefined && committer.committedOffset(each) === undefined,
-      );
+      const open = unstored.filter((each) => readers.has(each) && committer.committedOffset(each) === undefined);
+      const unlocated = open.filter(({ start, failure }) => start !== undefined && failure === undefined);
+      const commits = committer.processed(open.filter(({ start }) => start === undefined));
       try {
-        await committer.commit(committer.processed(open), { timeoutMs: ASSIGN_ATTEMPT_TIMEOUT_MS, signal: aborter });
-        return;
+        await committer.commit(commits, { timeoutMs: ASSIGN_ATTEMPT_TIMEOUT_MS, signal: aborter });
+        return unlocated;
       } catch (error) {
         if (!(isLoss(error) || (error instanceof MoldauError && error.retriable))) throw error;
         this.#source.ports.logger.debug('consumer.start_unstored', { err: error });

@@ -17,6 +17,8 @@ export class SubscribedTopics {
   #names: readonly string[];
   /** The partitions that the first look has found. */
   #firstCounts: PartitionCounts | undefined;
+  /** The topics in which the group had an offset before this member joined. */
+  #begun: ReadonlySet<string> = new Set();
   readonly #told = new Set<string>();
 
   constructor(source: ClientParts, wanted: MembershipOptions['topics']) {
@@ -31,9 +33,14 @@ export class SubscribedTopics {
     return this.#names;
   }
 
-  /** Whether a partition, or its topic, was created after the first look. */
+  /** Takes the partitions in which the group has offsets. */
+  begunAt(committed: readonly PartitionName[]): void {
+    this.#begun = new Set(committed.map(({ topic }) => topic));
+  }
+
+  /** Whether a partition without an offset is newer than the group, or was created after the first look. */
   isAdded({ topic, partition }: PartitionName): boolean {
-    return partition >= (this.#firstCounts?.get(topic) ?? 0);
+    return this.#begun.has(topic) || partition >= (this.#firstCounts?.get(topic) ?? 0);
   }
 
   /** Fetches the metadata of the topics. Logs a warning for each missing one, once. @throws MoldauError */
