@@ -4,11 +4,13 @@
  * The binding of LevelDB does not verify the checksums of its tables, so each value ends with the CRC-32C of its key
  * and itself (4 bytes, big-endian).
  */
+import { randomBytes } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
 import { mkdir, readdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { isError, type Random, randomUuid } from '@moldau/base';
 import { NodeDisk, nativeChecksum } from '@moldau/host';
+import type { Level } from 'level';
 import type { Binary } from '../state/binary.ts';
 import type { Database, Databases, Write } from '../state/databases.ts';
 import { LocalStateDirectory, type StatePorts } from '../state/local-state-directory.ts';
@@ -18,6 +20,13 @@ import { isDatabaseName, openDiscardedFolder, removeFolder } from './discarded-f
 const CHECKSUM_BYTES = 4;
 /** Sizes of LevelDB's buffer and files. With the defaults of 4 and 2 MiB, a restore spends most of its time on compactions. */
 const LEVEL_SIZES = { writeBufferSize: 16 * 1024 * 1024, maxFileSize: 16 * 1024 * 1024 };
+/** Keys of one step of a compaction. A step cannot be cancelled, so a task that closes waits for it. */
+const COMPACTION_STEP_KEYS = 50_000;
+/** Above all keys, which begin with a letter. */
+const KEYS_END = Buffer.of(0xff);
+
+/** The types of `level` have only what its version for browsers can do too. */
+type NodeLevel = Level<Buffer, Buffer> & { compactRange(start: Buffer, end: Buffer): Promise<void> };
 
 /**
  * Opens the local state in a directory, or creates it.
@@ -97,8 +106,26 @@ async function openDatabase(path: string): Promise<Database> {
         throw toStateError(error, path);
       }
     },
+    compact: (start) =>
+      compactStep(level as NodeLevel, bufferOf(start)).catch((error: unknown) =>
+        Promise.reject(toStateError(error, path)),
+      ),
     close: () => level.close(),
   };
+}
+
+/**
+ * LevelDB rewrites a file of its lowest level only if a newer file overlaps it. So the deletions of two unused keys, at
+ * the ends of the range, go into a file of their own, which is then merged with all that lie between them.
+ */
+async function compactStep(level: NodeLevel, start: Buffer): Promise<Binary | undefined> {
+  const last = (await level.keys({ gte: start, limit: COMPACTION_STEP_KEYS }).all())[COMPACTION_STEP_KEYS - 1];
+  const end = last === undefined ? KEYS_END : Buffer.concat([last, randomBytes(16)]);
+  // Any compaction first writes the buffer to a file.
+  await level.compactRange(start, start);
+  await level.batch([start, end].map((key) => ({ type: 'del', key })));
+  await level.compactRange(start, end);
+  return last && end.toString('latin1');
 }
 
 function bufferOf(binary: Binary): Buffer {

@@ -10,7 +10,7 @@ const STATE_IDLE_MS = 600_000;
 const NO_PURGE =
   'the cluster lacks DeleteRecords, so these topics keep their processed records. To bound them, set a retention that exceeds any backlog';
 
-/** Deletes the processed records of repartition topics, and the state of tasks that have moved away. */
+/** Deletes the processed records of repartition topics, the state of tasks that have moved away, and deleted rows. */
 export class Housekeeping {
   readonly #context: Context;
   readonly #internal: ReadonlySet<string>;
@@ -42,6 +42,7 @@ export class Housekeeping {
     for (await sleep(timers, INTERVAL_MS, stop); !stop.aborted; await sleep(timers, INTERVAL_MS, stop)) {
       await this.purge();
       await directory.clean(STATE_IDLE_MS);
+      await directory.compact(stop);
     }
   }
 

@@ -10,6 +10,11 @@ export interface Database {
   write(writes: readonly Write[]): Promise<void>;
   /** Yields the entries with `start <= key < end` in order. It may miss writes that come meanwhile. */
   entries(range: { readonly start: Binary; readonly end: Binary }): AsyncIterable<readonly [Binary, Uint8Array]>;
+  /**
+   * Rewrites the files of some keys without their deleted and replaced values. The first call has the start `''`, and
+   * each returns the start of the next one; undefined at the end. Writes may run meanwhile.
+   */
+  compact(start: Binary): Promise<Binary | undefined>;
   close(): Promise<void>;
 }
 

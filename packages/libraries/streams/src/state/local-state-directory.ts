@@ -1,4 +1,4 @@
-import { assert, type Clock, crc32c, type Logger, Semaphore, utf8Encode } from '@moldau/base';
+import { type AbortSignalLike, assert, type Clock, crc32c, type Logger, Semaphore, utf8Encode } from '@moldau/base';
 import type { Databases } from './databases.ts';
 import { LocalTaskState } from './local-task-state.ts';
 import { type Head, TaskDatabase } from './task-database.ts';
@@ -25,7 +25,7 @@ export class LocalStateDirectory implements StateDirectory {
   readonly #databases: Databases;
   readonly #ports: StatePorts;
   readonly #startMs: number;
-  readonly #open = new Map<string, TaskState>();
+  readonly #open = new Map<string, LocalTaskState>();
   readonly #idle = new Map<string, { readonly checkpoint: Checkpoint; readonly sinceMs: number }>();
   /** Keeps `clean` from deleting a database that is being opened. */
   readonly #queue = new Semaphore(1);
@@ -61,7 +61,7 @@ export class LocalStateDirectory implements StateDirectory {
       const database = new TaskDatabase(this.#databases, nameOf(task));
       try {
         const head = await this.#adopt(database, task, stores);
-        const state: TaskState = new LocalTaskState(database, head, this.#ports.clock, () => {
+        const state: LocalTaskState = new LocalTaskState(database, head, this.#ports.clock, () => {
           if (this.#open.get(task) !== state) return;
           this.#open.delete(task);
           this.#setIdle(task, state.checkpoint);
@@ -90,6 +90,10 @@ export class LocalStateDirectory implements StateDirectory {
       }
       if (this.#ports.clock.nowMs() - this.#startMs >= idleMs) await this.#cleanDiscarded();
     });
+  }
+
+  async compact(stop: AbortSignalLike): Promise<void> {
+    for (const state of [...this.#open.values()]) await state.compact(stop);
   }
 
   close(): Promise<void> {
@@ -123,7 +127,8 @@ export class LocalStateDirectory implements StateDirectory {
       await database.wipe();
       this.#ports.logger.info('streams.state_discarded', { task, reason, keptAt: database.discardedPath });
     }
-    return { task, stores, checkpoint: new Map(), savedAtMs: this.#ports.clock.wallMs() };
+    const nowMs = this.#ports.clock.wallMs();
+    return { task, stores, checkpoint: new Map(), savedAtMs: nowMs, compactedAtMs: nowMs };
   }
 
   async #headOf(database: TaskDatabase, task: string): Promise<Head | undefined> {

@@ -1,10 +1,13 @@
-import { assert, type Clock, present } from '@moldau/base';
+import { type AbortSignalLike, assert, type Clock, present } from '@moldau/base';
 import type { HistoryMark } from '@moldau/client';
 import type { ByteStore } from '../task/byte-store.ts';
 import { BufferedStore } from './buffered-store.ts';
 import type { Write } from './databases.ts';
 import type { Head, TaskDatabase } from './task-database.ts';
 import type { Change, Checkpoint, CommittedStore, HistoryMarks, TaskState } from './task-state.ts';
+
+/** Time for which the files may keep a deleted row. It is the default of `max.compaction.lag.ms`, as in the changelogs. */
+const COMPACTION_PERIOD_MS = 7 * 24 * 3_600_000;
 
 /** The stores of a task in one database. */
 export class LocalTaskState implements TaskState {
@@ -111,6 +114,13 @@ export class LocalTaskState implements TaskState {
     await this.#database.wipe();
     this.rollback();
     for (const store of this.#stores.values()) store.release();
+  }
+
+  /** Removes deleted rows from the files, if that is due. The next commit stores its time. */
+  async compact(stop: AbortSignalLike): Promise<void> {
+    const compactedAtMs = this.#clock.wallMs();
+    if (Math.abs(compactedAtMs - (this.#head.compactedAtMs ?? 0)) < COMPACTION_PERIOD_MS) return;
+    if (await this.#database.compact(stop)) this.#head = { ...this.#head, compactedAtMs };
   }
 
   get discardedPath(): string | undefined {

@@ -40,6 +40,7 @@ function memoryDatabase(content: Map<Binary, Uint8Array>): Database {
         batch = batch.length < BATCH_COUNT ? [] : firstOf(content, { start: `${batch.at(-1)?.[0]}\0`, end });
       }
     },
+    compact: () => Promise.resolve(undefined),
     close: () => Promise.resolve(),
   };
 }

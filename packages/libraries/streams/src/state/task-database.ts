@@ -7,7 +7,7 @@
  *
  * Keys: `format` (decimal text; only in the first write), `h/<number of the write>` (the head, as JSON).
  */
-import { assert, utf8Decode, utf8Encode } from '@moldau/base';
+import { type AbortSignalLike, assert, utf8Decode, utf8Encode } from '@moldau/base';
 import type { HistoryMark } from '@moldau/client';
 import type { Binary } from './binary.ts';
 import { type Database, type Databases, keysOf, type Write } from './databases.ts';
@@ -30,6 +30,8 @@ export interface Head {
   /** What the reader of each log knew at an offset. Like an epoch, it counts only while that is the checkpoint. */
   readonly marks?: readonly (readonly [name: string, offset: string, mark: HistoryMark])[];
   readonly savedAtMs: number;
+  /** Unix time before which no deleted row is left in the files. State of 0.3.0 has none. */
+  readonly compactedAtMs?: number;
 }
 
 interface StoredHead extends Omit<Head, 'checkpoint'> {
@@ -44,6 +46,8 @@ export class TaskDatabase {
   #writeCount = 0;
   /** Never rejects. */
   #writing: Promise<void> | undefined;
+  /** The running step of a compaction. Never rejects. */
+  #compacting: Promise<unknown> | undefined;
   #failure: { readonly error: unknown } | undefined;
 
   constructor(databases: Databases, name: string) {
@@ -108,6 +112,19 @@ export class TaskDatabase {
     if (this.#failure !== undefined) throw this.#failure.error;
   }
 
+  /** Removes deleted rows from the files. Returns false if that has ended early. The next use throws a failure. */
+  async compact(stop: AbortSignalLike): Promise<boolean> {
+    const database = this.#database;
+    await this.#writing;
+    for (let start: Binary | undefined = ''; start !== undefined; ) {
+      if (database === undefined || database !== this.#database || stop.aborted) return false;
+      const step: Promise<Binary | undefined> = database.compact(start).catch((error) => void this.fail(error));
+      this.#compacting = step;
+      start = await step;
+    }
+    return this.#failure === undefined;
+  }
+
   /** Remembers the first failure, and returns the error. */
   fail(error: unknown): unknown {
     this.#failure ??= { error };
@@ -145,7 +162,7 @@ export class TaskDatabase {
   async close(): Promise<void> {
     const database = this.#database;
     this.#database = undefined;
-    await this.#writing;
+    await Promise.all([this.#writing, this.#compacting]);
     await database?.close();
   }
 }

@@ -5,6 +5,7 @@
  * abort it calls `rollback`. A standby or restoring task calls `restore`. Data and checkpoint change in one atomic
  * write, so after a crash the task only reads its changelogs from the checkpoint on.
  */
+import type { AbortSignalLike } from '@moldau/base';
 import type { HistoryMark } from '@moldau/client';
 import type { ByteEntry, ByteStore } from '../task/byte-store.ts';
 import type { StoreSpec } from '../topology/topology.ts';
@@ -109,6 +110,8 @@ export interface StateDirectory {
   checkpoints(): ReadonlyMap<string, Checkpoint>;
   /** Deletes the state of the tasks that have not been open for `idleMs`, counted from the start of this instance. */
   clean(idleMs: number): Promise<void>;
+  /** Removes deleted rows from the files of the open tasks whose last compaction was a week ago, one at a time. */
+  compact(stop: AbortSignalLike): Promise<void>;
   /** Closes the directory and its open tasks. */
   close(): Promise<void>;
 }

@@ -1,11 +1,12 @@
 import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { utf8Decode, utf8Encode } from '@moldau/base';
+import { PureAbortController, utf8Decode, utf8Encode } from '@moldau/base';
 import { Level } from 'level';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { openLevelDatabases, openStateDirectory } from '../../src/node/level-databases.ts';
 import { StateCorruptError, StateLayoutError, type TaskState } from '../../src/state/task-state.ts';
+import type { ByteStore } from '../../src/task/byte-store.ts';
 import { collected, ORDERED, PLAIN, statePorts } from './ports.ts';
 
 const TASK = 'orders/../0';
@@ -169,6 +170,54 @@ describe('state directory', () => {
     await (await second.open('idle', STORES)).close();
     expect(await keptAfter(1000)).toEqual(['idle', 'open']);
     expect(await keptAfter(1000)).toEqual(['open']);
+  });
+
+  test.each([0, 60_000])('removes a deleted row from its files after a week, beside %s others', async (count) => {
+    const { path, open, ports } = setUp();
+    // LevelDB compresses its tables, and leaves a text without repetitions as it is.
+    const secret = 'Qx7Zk2Vw9Jp4';
+    const hasSecret = () =>
+      readdirSync(path, { recursive: true, withFileTypes: true }).some(
+        (each) => each.isFile() && each.name !== 'LOCK' && readFileSync(join(each.parentPath, each.name)).includes(secret),
+      );
+    const passDays = (days: number) => {
+      ports.time.ms += days * 24 * 3_600_000;
+    };
+    const first = await open();
+    const before = await first.open(TASK, [PLAIN]);
+    const commit = (change: (store: ByteStore) => void, offset: bigint) => {
+      change(before.store(PLAIN.name));
+      before.drain();
+      return before.commit(new Map([[PLAIN.name, offset]]));
+    };
+    await commit((store) => {
+      for (let row = 0; row < count; row++) store.put(utf8Encode(`${row}`), utf8Encode('v'));
+      store.put(utf8Encode('ann'), utf8Encode(secret));
+    }, 1n);
+    await commit((store) => store.delete(utf8Encode('ann')), 2n);
+    passDays(6);
+    await first.compact(new PureAbortController());
+    expect(hasSecret()).toBe(true);
+    if (count > 0) await first.close();
+    const second = count > 0 ? await open() : first;
+    const after = count > 0 ? await second.open(TASK, [PLAIN]) : before;
+    passDays(1);
+    await second.compact(new PureAbortController());
+    expect(hasSecret()).toBe(false);
+    const rows = Array.from({ length: count }, (_, row) => after.store(PLAIN.name).get(utf8Encode(`${row}`)));
+    expect(rows.every(Boolean)).toBe(true);
+  });
+
+  test('closes a task during its compaction', async () => {
+    const { open, ports } = setUp();
+    const directory = await open();
+    const state = await directory.open(TASK, STORES);
+    await write(state, 'a', '1', 1n);
+    ports.time.ms += 7 * 24 * 3_600_000;
+    const compacting = directory.compact(new PureAbortController());
+    await new Promise(setImmediate);
+    await Promise.all([state.close(), compacting]);
+    expect(await contentOf(await directory.open(TASK, STORES))).toEqual(['a=1']);
   });
 
   type Setup = ReturnType<typeof setUp>;
