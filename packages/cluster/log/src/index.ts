@@ -24,7 +24,7 @@ export { FRAME_PAYLOAD_BYTES_MAX, type Frame, type FrameSequence } from './journ
 export { FrameLog, type FrameLogOpening } from './journal/frame-log.ts';
 export type { FrameLogCorruption, FrameLogOptions, FrameLogPorts } from './journal/frame-recovery.ts';
 export type { PartitionFrame, ReplicaName } from './journal/partition-frames.ts';
-export type { Lineage } from './lineage.ts';
+export { type Lineage, type Purges, purgesBelow } from './lineage.ts';
 export {
   type CompactionConfig,
   LOG_CONFIG_DEFAULT,

@@ -24,6 +24,9 @@ export interface Lineage {
   readonly supersedingEpoch: LeaderEpoch;
 }
 
+/** How far a log, or its copy in a bucket or another cluster, lacks tombstones, markers and finished jobs. */
+export type Purges = Pick<Lineage, 'purgeOffset' | 'lossOffset'>;
+
 /** The lineage of a log that was never compacted, or only by a version before 0.3. */
 export const NO_LINEAGE: Lineage = {
   purgeOffset: 0,
@@ -49,7 +52,12 @@ export function hasLineage({ lineage }: { readonly lineage: Lineage }): boolean 
 
 /** Returns the lineage of a log that now ends at this offset. Its removed values are still missing. */
 export function truncatedLineage(lineage: Lineage, end: Offset): Lineage {
-  return { ...lineage, purgeOffset: Math.min(lineage.purgeOffset, end), lossOffset: Math.min(lineage.lossOffset, end) };
+  return { ...lineage, ...purgesBelow(lineage, end) };
+}
+
+/** Returns the purges of a log or a copy that ends at this offset. */
+export function purgesBelow({ purgeOffset, lossOffset }: Purges, end: Offset): Purges {
+  return { purgeOffset: Math.min(purgeOffset, end), lossOffset: Math.min(lossOffset, end) };
 }
 
 export function writeLineage(writer: ByteWriter, lineage: Lineage): void {

@@ -199,7 +199,7 @@ test('move: it fails while the replica has a new copy, and takes the lineage alo
   const [a, b] = await openAll(world);
   const log = await createLog(world, a);
   put(log, [['key', 'value']]);
-  log.raisePurgeOffset(1);
+  log.inheritPurges({ purgeOffset: 1, lossOffset: 1 });
   const running = move(world, log, [a, b]);
   await world.settle(a.beginNewCopy(log, 0));
   for (const { ended } of [running, move(world, log, [a, b])])

@@ -12,7 +12,7 @@ async function withCopy(world: LogWorld): Promise<[LogDirectory, PartitionLog]> 
   await world.settle(directory.beginNewCopy(log, 0));
   const copy = present(directory.newCopyOf(log), 'the new copy');
   copy.beginEpoch(2);
-  copy.raisePurgeOffset(1);
+  copy.inheritPurges({ purgeOffset: 1, lossOffset: 1 });
   put(copy, [['a', 'new']]);
   await world.pass(100);
   return [directory, log];

@@ -86,6 +86,8 @@ export interface OpenManifest {
   readonly compactedEnd: Offset;
   /** One above the highest offset at which the bucket's copy lacks a tombstone or marker; 0 if none is known. */
   readonly purgeOffset: Offset;
+  /** The same for tombstones and finished jobs. */
+  readonly lossOffset: Offset;
   /** Size of the batches from `start` to `end`. */
   readonly bytes: number;
   readonly epochs: readonly EpochEntry[];

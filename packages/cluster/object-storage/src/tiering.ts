@@ -1,6 +1,6 @@
 import type { Logger, MetricSample, ObjectStorage, PartitionId, Ports, RpcHandler, Timer, TopicId } from '@moldau/base';
 import { Hold, type TransactionCoordinator } from '@moldau/coordinators';
-import { allowsLogStateInBucket, allowsSecondCopies, type ClusterImage } from '@moldau/metadata';
+import { allowsLossOffset, allowsLogStateInBucket, allowsSecondCopies, type ClusterImage } from '@moldau/metadata';
 import { type ClusterProblem, ControllerService, type PointStepRequest, PointStepResponse } from '@moldau/proto';
 import { PointSteps, pointFailure } from './backups/points/point-steps.ts';
 import type { ControllerAccess, Partition } from './broker-view.ts';
@@ -111,6 +111,7 @@ export class Tiering<P extends Partition = Partition> {
       freeze: new Hold(ports),
       hasCopies: () => allowsSecondCopies(options.image().features),
       keepsLogState,
+      storesLossOffset: () => allowsLossOffset(options.image().features),
       publish: (led: LedManifest) => this.#publish(led),
     };
     const plans = new RefillPlans(context, ({ topicId, partition }) => {

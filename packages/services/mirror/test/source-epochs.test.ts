@@ -57,5 +57,7 @@ test('mirror history: the records of level 18 stay readable', () => {
     isRestoring: true,
     isObsolete: true,
     purgeOffset: 13,
+    lossOffset: 0,
   });
+  expect(SavedPartition.decode(bytes('700e')).lossOffset).toBe(14);
 });

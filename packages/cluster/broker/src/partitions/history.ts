@@ -114,8 +114,7 @@ export class History {
     return {
       purgeOffset: Math.max(purgeOffset, Math.min(inBucket, startOffset)),
       cleanOffset: Math.max(purgeOffset, lossOffset, cleanInBoth),
-      // The bucket does not tell tombstones from markers.
-      lossOffset: Math.max(lossOffset, Math.min(inBucket, startOffset)),
+      lossOffset: Math.max(lossOffset, Math.min(this.#manifest?.lossOffset ?? 0, startOffset)),
       isThinned,
     };
   }

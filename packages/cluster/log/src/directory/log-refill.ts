@@ -1,6 +1,7 @@
 import { bytesText, DiskError, isMissing, type Offset } from '@moldau/base';
 import { batchEndOffset, splitBatches } from '@moldau/records';
 import { CompactedSegment } from '../compaction/compacted-segment.ts';
+import { purgesBelow } from '../lineage.ts';
 import type { HostedLog } from '../partition/hosted-log.ts';
 import { EarlierEpochs } from '../refill/earlier-epochs.ts';
 import type { RefillOutcome, RefillPart, RefillSource, RefillTarget } from '../refill/refill-types.ts';
@@ -125,7 +126,7 @@ export class LogRefill {
       const epochs = this.#epochs.joined({ source: part.epochs, own: this.log.epochs.entries, ownStart: start });
       const from = Math.max(part.start, this.#source.deletedBelow() ?? start);
       if (!this.#isCurrent || from >= start || epochs === undefined) return;
-      this.log.forBroker.raisePurgeOffset(Math.min(part.purgeOffset ?? 0, end));
+      if (part.purges !== undefined) this.log.forBroker.inheritPurges(purgesBelow(part.purges, end));
       this.#target.prepend({ start: from, end, segments: facts, replaced, epochs });
       this.#written = [];
       this.#core.observer?.refilled(this.log, Math.max(start, end));

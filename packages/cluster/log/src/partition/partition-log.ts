@@ -3,7 +3,7 @@ import type { BatchHeader, RecordBatches } from '@moldau/records';
 import type { RangeCount, UnfinishedRecords } from '../compaction/unfinished-records.ts';
 import type { EpochEntry } from '../epoch-history.ts';
 import type { ReplicaName } from '../journal/partition-frames.ts';
-import type { Lineage } from '../lineage.ts';
+import type { Lineage, Purges } from '../lineage.ts';
 import type { LogConfig } from '../log-config.ts';
 import type { AppendAges } from '../record-age.ts';
 import type { OffsetRange } from '../segment/aborted-transactions.ts';
@@ -98,11 +98,8 @@ export interface PartitionLog extends LogStatus {
   /** Changes the lineage, before records of another log are added. It is durable no later than they are. */
   updateLineage(change: Partial<Lineage>): void;
 
-  /**
-   * Takes over the purge offset of another cluster or the bucket, as {@link updateLineage} does. Ignores a lower
-   * one. It raises the loss offset too, because it may stand for tombstones.
-   */
-  raisePurgeOffset(offset: Offset): void;
+  /** Takes over the purges of another cluster or the bucket, as {@link updateLineage} does. Ignores lower offsets. */
+  inheritPurges(purges: Purges): void;
 
   /** Begins a leader epoch of this replica at the log end. */
   beginEpoch(epoch: LeaderEpoch): void;

@@ -23,7 +23,7 @@ import { type CompactionPlan, closingMs, compactionPlan } from '../compaction/pl
 import type { RangeCount, UnfinishedRecords } from '../compaction/unfinished-records.ts';
 import { type EpochEntry, EpochHistory } from '../epoch-history.ts';
 import { changesFiles, type LogNumber, type PartitionFrame, type ReplicaName } from '../journal/partition-frames.ts';
-import { isSameLineage, type Lineage, NO_LINEAGE, truncatedLineage } from '../lineage.ts';
+import { isSameLineage, type Lineage, NO_LINEAGE, type Purges, truncatedLineage } from '../lineage.ts';
 import type { LogConfig } from '../log-config.ts';
 import type { Departure, Freeze } from '../move/departure.ts';
 import type { AppendAges } from '../record-age.ts';
@@ -325,11 +325,11 @@ export class ReplicaLog implements PartitionLog, HostedLog, WrittenLog, CheckedL
     this.#journal({ kind: 'lineage', log: this.number, lineage });
   }
 
-  raisePurgeOffset(offset: Offset): void {
-    this.updateLineage(this.#raised({ purgeOffset: offset, lossOffset: offset }));
+  inheritPurges(purges: Purges): void {
+    this.updateLineage(this.#raised(purges));
   }
 
-  #raised({ purgeOffset, lossOffset }: Pick<Lineage, 'purgeOffset' | 'lossOffset'>): Partial<Lineage> {
+  #raised({ purgeOffset, lossOffset }: Purges): Partial<Lineage> {
     return {
       purgeOffset: Math.max(purgeOffset, this.purgeOffset),
       ...(this.#host.storesLossOffset && lossOffset > this.#lineage.lossOffset && { lossOffset }),

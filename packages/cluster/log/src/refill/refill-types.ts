@@ -1,5 +1,6 @@
 import type { Offset } from '@moldau/base';
 import type { EpochEntry } from '../epoch-history.ts';
+import type { Purges } from '../lineage.ts';
 import type { Segment, SegmentFacts } from '../segment/segment.ts';
 import type { SegmentStore } from '../segment/segment-store.ts';
 
@@ -30,8 +31,8 @@ export interface RefillPart {
    * The latest leader epochs of the copy that the records are fetched from. Earlier epochs are taken from the batches.
    */
   readonly epochs: readonly EpochEntry[];
-  /** The purge offset of that copy. Default: 0. */
-  readonly purgeOffset?: Offset;
+  /** The purges of that copy. Default: none. */
+  readonly purges?: Purges;
   /** The pieces in which the range is read, in order. The first and the last one may have batches outside the range. */
   readonly pieces: readonly RefillPiece[];
 }

@@ -78,7 +78,7 @@ test.each(['commit', 'abort'] as const)(
 
 test('lineage: the loss offset stays 0 at level 18', async () => {
   const [, log] = await purged(new LogWorld('no loss offset'));
-  log.raisePurgeOffset(5);
+  log.inheritPurges({ purgeOffset: 5, lossOffset: 5 });
   expect(log.lineage).toMatchObject({ purgeOffset: 5, lossOffset: 0 });
 });
 

@@ -1,5 +1,5 @@
 import type { Offset } from '@moldau/base';
-import type { PartitionLog } from '@moldau/log';
+import { type PartitionLog, type Purges, purgesBelow } from '@moldau/log';
 import { TierManifest } from '@moldau/proto';
 
 export type PartitionManifest = TierManifest;
@@ -26,17 +26,19 @@ export function emptyAt(manifest: PartitionManifest, start: Offset): PartitionMa
     root: undefined,
     bytes: 0,
     epochs,
-    purgeOffset: Math.min(manifest.purgeOffset, start),
+    ...purgesBelow(manifest, start),
   };
 }
 
-/** Returns the manifest's purge offset after it has got this range of the log. Call it after reading that range. */
-export function purgeOffsetWith(
+/** Returns the manifest's purges after it has got this range of the log. Call it after reading that range. */
+export function purgesWith(
   manifest: PartitionManifest,
-  { purgeOffset }: Pick<PartitionLog, 'purgeOffset'>,
+  { lineage }: Pick<PartitionLog, 'lineage'>,
   { base, end }: { readonly base: Offset; readonly end: Offset },
-): Offset {
-  return Math.max(manifest.purgeOffset, purgeOffset > base ? Math.min(purgeOffset, end) : 0);
+): Purges {
+  const raised = (name: keyof Purges): Offset =>
+    Math.max(manifest[name], lineage[name] > base ? Math.min(lineage[name], end) : 0);
+  return { purgeOffset: raised('purgeOffset'), lossOffset: raised('lossOffset') };
 }
 
 /**

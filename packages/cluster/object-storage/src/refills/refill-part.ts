@@ -35,8 +35,8 @@ export async function refillPart(remote: RemoteLog, task: PartTask): Promise<Ref
     writtenMs: Math.max(writtenMsOf(entry, task.wallMs), task.wallMs - untimedAgeMs(entry, remote.manifest)),
     read: () => remote.batches(entry),
   }));
-  const { epochs, purgeOffset } = remote.manifest;
-  return { start: Math.max(start, from), bytes, epochs, purgeOffset, pieces };
+  const { manifest } = remote;
+  return { start: Math.max(start, from), bytes, epochs: manifest.epochs, purges: manifest, pieces };
 }
 
 async function* extentsBackwards(remote: RemoteLog, from: Offset, end: Offset): AsyncGenerator<TreeEntry> {

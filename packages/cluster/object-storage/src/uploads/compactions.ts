@@ -119,6 +119,7 @@ export class Compactions {
       led.compaction = new RemoteCompaction(ports, remote, end);
     }
     const [config, neededFrom] = [{ ...led.config, compaction }, led.partition.tombstonesNeededFrom()];
-    return await led.compaction.step(remote, { ...shared, log, config, nowMs, neededFrom });
+    const storesLossOffset = this.#context.storesLossOffset();
+    return await led.compaction.step(remote, { ...shared, log, config, nowMs, neededFrom, storesLossOffset });
   }
 }

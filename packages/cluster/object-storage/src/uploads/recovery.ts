@@ -189,7 +189,7 @@ async function startOver(led: LedManifest, remote: RemoteLog, from: Offset): Pro
   checkRecovering(led);
   await led.partition.startOver({ offset, epochs: epochs.entries, producerState });
   checkRecovering(led);
-  led.partition.log.raisePurgeOffset(manifest.purgeOffset);
+  led.partition.log.inheritPurges(manifest);
   led.download = { manifest, from };
 }
 

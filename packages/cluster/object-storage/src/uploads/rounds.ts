@@ -202,8 +202,8 @@ export function logOf(led: LedManifest): LocalLog {
     highWatermark,
     lastStableOffset,
     appendAges: (range) => log.appendAges(range),
-    get purgeOffset() {
-      return log.purgeOffset;
+    get lineage() {
+      return log.lineage;
     },
     get endOffset() {
       return log.endOffset;

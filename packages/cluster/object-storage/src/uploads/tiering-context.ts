@@ -29,6 +29,8 @@ export interface TieringContext {
   readonly hasCopies: () => boolean;
   /** Whether `metadata.version` is high enough to store producers, purge offsets and `ledMs` in the bucket. */
   readonly keepsLogState: () => boolean;
+  /** Whether `metadata.version` allows a loss offset in a partition manifest. */
+  readonly storesLossOffset: () => boolean;
   /**
    * Gives the partition a new `OpenManifest` that shows the current state of `led`. Call it after a change of that
    * state; a new manifest is passed on without this call.

@@ -10,6 +10,10 @@ test('formats of level 18: a partition manifest has its time with leaders and it
   expect(TierManifest.decode(bytesOf('2809 9801e807 a00102'))).toMatchObject({ end: 9, ledMs: 1000, purgeOffset: 2 });
 });
 
+test('formats of level 19: a partition manifest has its loss offset', () => {
+  expect(TierManifest.decode(bytesOf('2809 a00103 a80102'))).toMatchObject({ purgeOffset: 3, lossOffset: 2 });
+});
+
 test('formats of level 18: a root has its producers, and marks the entries without timestamps', () => {
   const root = TierRoot.decode(
     bytesOf(

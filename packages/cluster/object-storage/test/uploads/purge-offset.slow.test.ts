@@ -1,4 +1,5 @@
 import { present } from '@moldau/base';
+import { MissedDeletionsError, string } from '@moldau/client';
 import { ControllerService } from '@moldau/proto';
 import { continuesHistory } from '@moldau/records';
 import { expect, test } from 'vitest';
@@ -76,6 +77,28 @@ test('purge offset: a tombstone that only the bucket has dropped is noticed, als
   await world.restart(3);
   await world.moveLeader(3);
   await expectNoticed(world);
+});
+
+test('loss offset: a consumer misses nothing if the bucket has dropped only markers, and fails after a tombstone', async () => {
+  const world = await withValue('markers', EVICTING, 19);
+  const consumer = world.user.consumer({ assignments: [{ topic: 't', from: 'earliest' }] });
+  const next = async (): Promise<void> => {
+    for await (const _ of consumer) return await consumer.commit();
+  };
+  await world.settle(next());
+  const producer = world.user.producer({ key: string(), value: string(), transactionalId: 'bank' });
+  for (const value of ['1', '2'])
+    await world.settle(producer.transaction((open) => open.send('t', { key: 'k0', value })));
+  await churn(world);
+  expect(world.led.history.purge).toMatchObject({ purgeOffset: expect.toSatisfy((offset) => offset > 1), lossOffset: 0 });
+  await world.settle(next());
+  await deleteKey(world);
+  await expect(world.settle(next())).rejects.toThrow(MissedDeletionsError);
+  await world.fork();
+  const { lossOffset } = world.led.history.purge;
+  await world.turnTo('f');
+  await world.uploaded();
+  expect(world.led.history.purge.lossOffset).toBe(lossOffset);
 });
 
 test('purge offset: a fork and an undeleted topic have it', async () => {

@@ -8695,10 +8695,12 @@ export interface AppendMirroredRequest {
   readonly isStopped: boolean;
   /** Tombstones and markers below it were never copied. It becomes the log's purge offset once the log reaches it. */
   readonly purgeOffset: number;
+  /** The same for tombstones and finished jobs, and the log's loss offset. It counts from level 19. */
+  readonly lossOffset: number;
   readonly guard?: MirrorGuard | undefined;
 }
 export const AppendMirroredRequest: MessageCodec<AppendMirroredRequest> = messageCodec<AppendMirroredRequest>({
-  empty: () => ({ topicId: '', partition: 0, expectedEnd: 0, records: NO_BYTES, logStartOffset: 0, isStopped: false, purgeOffset: 0, guard: undefined }),
+  empty: () => ({ topicId: '', partition: 0, expectedEnd: 0, records: NO_BYTES, logStartOffset: 0, isStopped: false, purgeOffset: 0, lossOffset: 0, guard: undefined }),
   write(w, m) {
     if (m.topicId !== '') w.uint32(10).string(m.topicId);
     if (m.partition !== 0) w.uint32(16).int32(m.partition);
@@ -8707,6 +8709,7 @@ export const AppendMirroredRequest: MessageCodec<AppendMirroredRequest> = messag
     if (m.logStartOffset !== 0) int64Write(w.uint32(40), m.logStartOffset);
     if (m.isStopped !== false) w.uint32(48).bool(m.isStopped);
     if (m.purgeOffset !== 0) int64Write(w.uint32(56), m.purgeOffset);
+    if (m.lossOffset !== 0) int64Write(w.uint32(64), m.lossOffset);
     if (m.guard !== undefined) writeNested(w, 122, MirrorGuard, m.guard);
   },
   read(r, end) {
@@ -8717,6 +8720,7 @@ export const AppendMirroredRequest: MessageCodec<AppendMirroredRequest> = messag
     let logStartOffset: number = 0;
     let isStopped: boolean = false;
     let purgeOffset: number = 0;
+    let lossOffset: number = 0;
     let guard: MirrorGuard | undefined = undefined;
     while (r.pos < end) {
       const tag = r.uint32();
@@ -8742,6 +8746,9 @@ export const AppendMirroredRequest: MessageCodec<AppendMirroredRequest> = messag
         case 56:
           purgeOffset = int64Read(r);
           break;
+        case 64:
+          lossOffset = int64Read(r);
+          break;
         case 122:
           guard = readNested(r, MirrorGuard);
           break;
@@ -8749,7 +8756,7 @@ export const AppendMirroredRequest: MessageCodec<AppendMirroredRequest> = messag
           r.skipType(tag & 7);
       }
     }
-    return { topicId, partition, expectedEnd, records, logStartOffset, isStopped, purgeOffset, guard };
+    return { topicId, partition, expectedEnd, records, logStartOffset, isStopped, purgeOffset, lossOffset, guard };
   },
 });
 
@@ -8825,9 +8832,11 @@ export interface MirroredResult {
   readonly openTransactions: number;
   /** DescribeMirrored only. */
   readonly purgeOffset: number;
+  /** DescribeMirrored only. */
+  readonly lossOffset: number;
 }
 export const MirroredResult: MessageCodec<MirroredResult> = messageCodec<MirroredResult>({
-  empty: () => ({ errorCode: 0, message: '', currentLeader: undefined, logStartOffset: 0, endOffset: 0, state: '', lastBatch: undefined, openTransactions: 0, purgeOffset: 0 }),
+  empty: () => ({ errorCode: 0, message: '', currentLeader: undefined, logStartOffset: 0, endOffset: 0, state: '', lastBatch: undefined, openTransactions: 0, purgeOffset: 0, lossOffset: 0 }),
   write(w, m) {
     if (m.errorCode !== 0) w.uint32(8).int32(m.errorCode);
     if (m.message !== '') w.uint32(18).string(m.message);
@@ -8838,6 +8847,7 @@ export const MirroredResult: MessageCodec<MirroredResult> = messageCodec<Mirrore
     if (m.lastBatch !== undefined) writeNested(w, 58, BatchIdentity, m.lastBatch);
     if (m.openTransactions !== 0) w.uint32(64).uint32(m.openTransactions);
     if (m.purgeOffset !== 0) int64Write(w.uint32(72), m.purgeOffset);
+    if (m.lossOffset !== 0) int64Write(w.uint32(80), m.lossOffset);
   },
   read(r, end) {
     let errorCode: number = 0;
@@ -8849,6 +8859,7 @@ export const MirroredResult: MessageCodec<MirroredResult> = messageCodec<Mirrore
     let lastBatch: BatchIdentity | undefined = undefined;
     let openTransactions: number = 0;
     let purgeOffset: number = 0;
+    let lossOffset: number = 0;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -8879,11 +8890,14 @@ export const MirroredResult: MessageCodec<MirroredResult> = messageCodec<Mirrore
         case 72:
           purgeOffset = int64Read(r);
           break;
+        case 80:
+          lossOffset = int64Read(r);
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { errorCode, message, currentLeader, logStartOffset, endOffset, state, lastBatch, openTransactions, purgeOffset };
+    return { errorCode, message, currentLeader, logStartOffset, endOffset, state, lastBatch, openTransactions, purgeOffset, lossOffset };
   },
 });
 

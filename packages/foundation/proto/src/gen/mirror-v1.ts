@@ -981,11 +981,12 @@ export interface SavedPartition {
   readonly isRestoring: boolean;
   /** The new copy is whole, and nobody needs the saved records. */
   readonly isObsolete: boolean;
-  /** That of the old copy. */
+  /** Those of the old copy. The loss offset is 0 below level 19. */
   readonly purgeOffset: number;
+  readonly lossOffset: number;
 }
 export const SavedPartition: MessageCodec<SavedPartition> = messageCodec<SavedPartition>({
-  empty: () => ({ partition: 0, savedTopic: '', savedTopicId: '', savedMs: 0, cutOffset: 0, endOffset: 0, lastEpoch: 0, lostOffset: 0, isTemporary: false, wholeOffset: 0, isRestoring: false, isObsolete: false, purgeOffset: 0 }),
+  empty: () => ({ partition: 0, savedTopic: '', savedTopicId: '', savedMs: 0, cutOffset: 0, endOffset: 0, lastEpoch: 0, lostOffset: 0, isTemporary: false, wholeOffset: 0, isRestoring: false, isObsolete: false, purgeOffset: 0, lossOffset: 0 }),
   write(w, m) {
     if (m.partition !== 0) w.uint32(8).int32(m.partition);
     if (m.savedTopic !== '') w.uint32(18).string(m.savedTopic);
@@ -1000,6 +1001,7 @@ export const SavedPartition: MessageCodec<SavedPartition> = messageCodec<SavedPa
     if (m.isRestoring !== false) w.uint32(88).bool(m.isRestoring);
     if (m.isObsolete !== false) w.uint32(96).bool(m.isObsolete);
     if (m.purgeOffset !== 0) int64Write(w.uint32(104), m.purgeOffset);
+    if (m.lossOffset !== 0) int64Write(w.uint32(112), m.lossOffset);
   },
   read(r, end) {
     let partition: number = 0;
@@ -1015,6 +1017,7 @@ export const SavedPartition: MessageCodec<SavedPartition> = messageCodec<SavedPa
     let isRestoring: boolean = false;
     let isObsolete: boolean = false;
     let purgeOffset: number = 0;
+    let lossOffset: number = 0;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -1057,11 +1060,14 @@ export const SavedPartition: MessageCodec<SavedPartition> = messageCodec<SavedPa
         case 104:
           purgeOffset = int64Read(r);
           break;
+        case 112:
+          lossOffset = int64Read(r);
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { partition, savedTopic, savedTopicId, savedMs, cutOffset, endOffset, lastEpoch, lostOffset, isTemporary, wholeOffset, isRestoring, isObsolete, purgeOffset };
+    return { partition, savedTopic, savedTopicId, savedMs, cutOffset, endOffset, lastEpoch, lostOffset, isTemporary, wholeOffset, isRestoring, isObsolete, purgeOffset, lossOffset };
   },
 });
 

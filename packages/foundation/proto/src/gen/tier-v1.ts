@@ -1965,9 +1965,11 @@ export interface TierManifest {
    * level 18 on.
    */
   readonly purgeOffset: number;
+  /** The same for tombstones and finished jobs, which consumers need. From level 19 on. */
+  readonly lossOffset: number;
 }
 export const TierManifest: MessageCodec<TierManifest> = messageCodec<TierManifest>({
-  empty: () => ({ version: 0, leaderEpoch: 0, root: undefined, start: 0, end: 0, stableEnd: 0, compactedEnd: 0, wholeFrom: 0, firstCopyEnd: 0, bytes: 0, newestMs: 0, packedMs: 0, epochs: [], producerIdMax: 0, truncation: undefined, lostAtTruncation: undefined, evictedTimes: undefined, ledMs: 0, purgeOffset: 0 }),
+  empty: () => ({ version: 0, leaderEpoch: 0, root: undefined, start: 0, end: 0, stableEnd: 0, compactedEnd: 0, wholeFrom: 0, firstCopyEnd: 0, bytes: 0, newestMs: 0, packedMs: 0, epochs: [], producerIdMax: 0, truncation: undefined, lostAtTruncation: undefined, evictedTimes: undefined, ledMs: 0, purgeOffset: 0, lossOffset: 0 }),
   write(w, m) {
     if (m.version !== 0) int64Write(w.uint32(8), m.version);
     if (m.leaderEpoch !== 0) w.uint32(16).int32(m.leaderEpoch);
@@ -1988,6 +1990,7 @@ export const TierManifest: MessageCodec<TierManifest> = messageCodec<TierManifes
     if (m.evictedTimes !== undefined) writeNested(w, 146, TierTimes, m.evictedTimes);
     if (m.ledMs !== 0) int64Write(w.uint32(152), m.ledMs);
     if (m.purgeOffset !== 0) int64Write(w.uint32(160), m.purgeOffset);
+    if (m.lossOffset !== 0) int64Write(w.uint32(168), m.lossOffset);
   },
   read(r, messageEnd) {
     let version: number = 0;
@@ -2009,6 +2012,7 @@ export const TierManifest: MessageCodec<TierManifest> = messageCodec<TierManifes
     let evictedTimes: TierTimes | undefined = undefined;
     let ledMs: number = 0;
     let purgeOffset: number = 0;
+    let lossOffset: number = 0;
     while (r.pos < messageEnd) {
       const tag = r.uint32();
       switch (tag) {
@@ -2069,11 +2073,14 @@ export const TierManifest: MessageCodec<TierManifest> = messageCodec<TierManifes
         case 160:
           purgeOffset = int64Read(r);
           break;
+        case 168:
+          lossOffset = int64Read(r);
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { version, leaderEpoch, root, start, end, stableEnd, compactedEnd, wholeFrom, firstCopyEnd, bytes, newestMs, packedMs, epochs, producerIdMax, truncation, lostAtTruncation, evictedTimes, ledMs, purgeOffset };
+    return { version, leaderEpoch, root, start, end, stableEnd, compactedEnd, wholeFrom, firstCopyEnd, bytes, newestMs, packedMs, epochs, producerIdMax, truncation, lostAtTruncation, evictedTimes, ledMs, purgeOffset, lossOffset };
   },
 });
 

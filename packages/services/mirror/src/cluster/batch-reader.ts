@@ -11,8 +11,8 @@ import {
 } from '@moldau/base';
 import { MoldauError, type PartitionName } from '@moldau/client';
 import { abortable, type ClientParts, errorFromCall, errorFromWire } from '@moldau/client/parts';
-import { ApiService, type DivergingEpoch, type FetchPush, type FetchRequest } from '@moldau/proto';
-import { cleanOffsetAfterRead, type PurgeState } from '@moldau/records';
+import { ApiService, type DivergingEpoch, type FetchPush, type FetchRequest, type Purge } from '@moldau/proto';
+import { cleanOffsetAfterRead } from '@moldau/records';
 
 /** Size up to which pushes are joined. A larger push is taken alone. */
 const TAKE_BYTES_MAX = 4 * 1024 * 1024;
@@ -163,7 +163,7 @@ export class Subscription {
   #isStartNew = false;
   #isAccepted = false;
   #cleanOffset: Offset | undefined;
-  #purge: PurgeState | undefined;
+  #purge: Purge | undefined;
   #failure: { readonly error: unknown } | undefined;
   #arrival: PromiseWithResolvers<void> | undefined;
 
@@ -203,7 +203,7 @@ export class Subscription {
   }
 
   /** How far the leader had dropped tombstones and markers at its last push; undefined if it does not tell. */
-  get purge(): PurgeState | undefined {
+  get purge(): Purge | undefined {
     return this.#purge;
   }
 

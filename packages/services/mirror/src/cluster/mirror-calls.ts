@@ -18,7 +18,10 @@ export interface CopyPartition extends PartitionName {
   readonly topicId: string;
 }
 
-export type AppendOptions = Partial<Pick<AppendMirroredRequest, 'isStopped' | 'purgeOffset'>>;
+/** How far a copy lacks tombstones, markers and finished jobs of its source. */
+export type Purges = Pick<AppendMirroredRequest, 'purgeOffset' | 'lossOffset'>;
+
+export type AppendOptions = Partial<Pick<AppendMirroredRequest, 'isStopped'> & Purges>;
 
 /** Timeout of one attempt. A leader that does not respond within it may have been replaced. */
 const ATTEMPT_MS = 5_000;
@@ -82,7 +85,7 @@ export function appendMirrored(
   return askLeader(
     target,
     MirrorApiService.appendMirrored,
-    { isStopped: false, purgeOffset: 0, ...at, ...append },
+    { isStopped: false, purgeOffset: 0, lossOffset: 0, ...at, ...append },
     call,
   );
 }

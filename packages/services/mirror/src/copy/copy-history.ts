@@ -5,7 +5,7 @@ import type { CleanOffset, MirroredResult, SourceEpoch } from '@moldau/proto';
 import { type BatchHeader, batchEndOffset, continuesHistory } from '@moldau/records';
 import type { Subscription } from '../cluster/batch-reader.ts';
 import type { Call } from '../cluster/call.ts';
-import type { CopyPartition } from '../cluster/mirror-calls.ts';
+import type { CopyPartition, Purges } from '../cluster/mirror-calls.ts';
 import { type ConfiguredTopic, configOf, isCleaned } from '../cluster/topics.ts';
 import { isReplaced } from '../history/comparison.ts';
 import { cleanOffsetOf, cleanSet, confirmedEpochOf, epochSet, gapSet, leaderSet } from '../history/history-entries.ts';
@@ -86,11 +86,11 @@ export class CopyHistory {
   }
 
   /**
-   * Returns the purge offset that the copy inherits with these batches. The first one may be in the copy already.
+   * Returns the purges that the copy inherits with these batches. The first one may be in the copy already.
    *
    * @throws MoldauError also if the copy must be made anew
    */
-  async admit(copy: MirroredResult, batches: readonly BatchHeader[], from: Subscription, call: Call): Promise<Offset> {
+  async admit(copy: MirroredResult, batches: readonly BatchHeader[], from: Subscription, call: Call): Promise<Purges> {
     const { store, name, target } = this.#context;
     const { purge, cleanOffset } = from;
     const isFirst = this.#next === 'begins';
@@ -109,7 +109,8 @@ export class CopyHistory {
       await store.changeMembers(cleanSet(name, this.#at), { added, removed }, call);
       this.#cleanOffsets = added;
     }
-    return Math.min(purge?.purgeOffset ?? 0, cleanOffsetOf(this.#cleanOffsets));
+    const inherited = (offset = 0): Offset => Math.min(offset, cleanOffsetOf(this.#cleanOffsets));
+    return { purgeOffset: inherited(purge?.purgeOffset), lossOffset: inherited(purge?.lossOffset) };
   }
 
   #checkPurge({ endOffset: position, openTransactions }: MirroredResult, { purge }: Subscription): void {

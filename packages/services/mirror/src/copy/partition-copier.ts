@@ -5,7 +5,7 @@ import type { AppendMirroredRequest, MirroredResult } from '@moldau/proto';
 import { type BatchHeader, batchEndOffset, batchPlaceAt, splitBatches } from '@moldau/records';
 import { type BatchReader, type Subscription, unreadableText } from '../cluster/batch-reader.ts';
 import { type Call, type Clusters, failureOf } from '../cluster/call.ts';
-import { appendMirrored, type CopyPartition } from '../cluster/mirror-calls.ts';
+import { appendMirrored, type CopyPartition, type Purges } from '../cluster/mirror-calls.ts';
 import { checkPassed, describeSides, resume } from '../history/comparison.ts';
 import { followedStart, keepsRecords } from '../history/kept-records.ts';
 import type { RepairContext } from '../history/repair.ts';
@@ -116,7 +116,7 @@ export class PartitionCopier {
     if (isDoubtful) this.#history.release({ partition: this.#at.partition, endOffset: found.endOffset, lastEpoch });
     const isPassed = start === end && start > found.endOffset;
     const copy = isPassed
-      ? await this.#append(found, { records: NO_BYTES, logStartOffset: start, purgeOffset: 0 })
+      ? await this.#append(found, { records: NO_BYTES, logStartOffset: start })
       : found;
     this.#endOffset = copy.endOffset;
     const resumed = await resume(reader, { ...sides, copy, creditBytes: creditBytes() }, this.#call.signal);
@@ -138,14 +138,14 @@ export class PartitionCopier {
       const { records, logStartOffset } = await subscription.take(this.#call.signal);
       const { headers, fresh } = newBatches(records, copy.endOffset);
       const last = headers.at(-1);
-      const purgeOffset = last ? await this.#history.admit(copy, headers, subscription, this.#call) : 0;
+      const purges = last && (await this.#history.admit(copy, headers, subscription, this.#call));
       const keepsStart = !isSaved && keepsRecords({ topic: this.#of.topic, at: this.#at, copy });
       const start = Math.min(
         keepsStart ? 0 : logStartOffset,
         last === undefined ? copy.endOffset : batchEndOffset(last),
       );
       if (fresh.length > 0 || start > copy.logStartOffset) {
-        copy = await this.#append(copy, { records: fresh, logStartOffset: start, purgeOffset });
+        copy = await this.#append(copy, { records: fresh, logStartOffset: start, ...purges });
         this.#failing = undefined;
       }
       if (last !== undefined) this.#history.reached();
@@ -155,7 +155,7 @@ export class PartitionCopier {
 
   async #append(
     { endOffset: expectedEnd }: MirroredResult,
-    append: Pick<AppendMirroredRequest, 'records' | 'logStartOffset' | 'purgeOffset'>,
+    append: Pick<AppendMirroredRequest, 'records' | 'logStartOffset'> & Partial<Purges>,
   ): Promise<MirroredResult> {
     const { records, logStartOffset } = append;
     const { target, throttle, copied, skipped } = this.#context;

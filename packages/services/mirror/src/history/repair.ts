@@ -156,6 +156,7 @@ function entryOf(found: Compared, to: Topic, savedMs: number): SavedPartition {
     isRestoring: false,
     isObsolete: false,
     purgeOffset: copy.purgeOffset,
+    lossOffset: copy.lossOffset,
   };
 }
 

@@ -198,6 +198,21 @@ describe('a source that has dropped tombstones and markers', () => {
       expect(end?.purge?.purgeOffset).toBe(4);
     }));
 
+  test('a copy inherits the loss offset of tombstones, and not of the markers after them', () =>
+    MirrorWorld.run({}, async (world) => {
+      const { east, west } = world;
+      await createLedger(world);
+      await put(east, 'ann=1', 'bob=1', 'bob');
+      await using producer = east.producer({ transactionalId: 'bank' });
+      for (const text of ['ann=2', 'ann=3']) await producer.transaction((open) => open.send('t', recordOf(text)));
+      await age(world, east, 5);
+      await world.link();
+      world.copier();
+      await caughtUp(world);
+      const [end] = await listOffsets(partsOf(west.client), [{ topic: 't', partition: 0, timestamp: -1 }], CALL);
+      expect(end?.purge).toMatchObject({ purgeOffset: 5, lossOffset: 3 });
+    }));
+
   test('a late failback from a source that does not tell is judged by time', () =>
     MirrorWorld.run({}, async (world) => {
       hidePurges();

@@ -47,6 +47,7 @@ export async function describeMirrored(
     endOffset,
     openTransactions,
     purgeOffset: log.purgeOffset,
+    lossOffset: log.lineage.lossOffset,
     lastBatch: await inTime(context, partition, headerBefore(context, partition, endOffset)),
   };
 }
@@ -57,7 +58,7 @@ export async function appendMirrored(
   access: Access,
   request: AppendMirroredRequest,
 ): Promise<Response> {
-  const { records: bytes, expectedEnd, logStartOffset, purgeOffset } = request;
+  const { records: bytes, expectedEnd, logStartOffset, purgeOffset, lossOffset } = request;
   const partition = writablePartition(context, access, request, request.isStopped ? 'stopped' : 'mirroring');
   const { log, leader, counters } = partition;
   if (log.endOffset !== expectedEnd) {
@@ -80,8 +81,9 @@ export async function appendMirrored(
   for (const { header } of batches) counters.messagesIn += header.recordCount;
   const { endOffset } = log;
   const openTransactions = log.openTransactions.length;
-  // Followers inherit it with these batches. Raised step by step, it would make a lagging one copy anew at each step.
-  if (purgeOffset <= endOffset) log.raisePurgeOffset(purgeOffset);
+  // Followers inherit them with these batches. Raised step by step, they would make a lagging one copy anew at each step.
+  const reached = (offset: Offset): Offset => (offset <= endOffset ? offset : 0);
+  log.inheritPurges({ purgeOffset: reached(purgeOffset), lossOffset: reached(lossOffset) });
   await awaitReplication(context, partition, endOffset);
   const start = Math.min(logStartOffset, endOffset);
   if (partition.leader === leader) await followStart(context, partition, start, batches.length === 0);

@@ -13,7 +13,7 @@ export type LocalLog = Pick<
   | 'startOffset'
   | 'endOffset'
   | 'compactedEnd'
-  | 'purgeOffset'
+  | 'lineage'
   | 'epochs'
   | 'highWatermark'
   | 'lastStableOffset'

@@ -45,6 +45,8 @@ export interface CompactionStep {
   readonly log: Pick<LocalLog, 'startOffset' | 'compactedEnd'>;
   /** The offset from which running copies of the partition need its tombstones and markers. Default: none does. */
   readonly neededFrom?: Offset;
+  /** Whether `metadata.version` allows a loss offset in the manifest. */
+  readonly storesLossOffset: boolean;
   readonly config: RemoteConfig & { readonly compaction: CompactionConfig };
   /** The current time by the log's retention clock, which follows the wall clock but never jumps ahead. */
   readonly nowMs: number;
@@ -101,6 +103,7 @@ export class RemoteCompaction {
   #mappedEnd: Offset;
   #cleanedEnd: Offset = 0;
   #purgeOffset: Offset = 0;
+  #lossOffset: Offset = 0;
 
   constructor(ports: CompactionPorts, { manifest, blobs }: RemoteLog, end: Offset) {
     this.#ports = ports;
@@ -143,10 +146,11 @@ export class RemoteCompaction {
     }
     const cleaned = await replaced(remote, pieces, step);
     const purgeOffset = Math.max(cleaned.purgeOffset, this.#purgeOffset);
+    const lossOffset = Math.max(cleaned.lossOffset, step.storesLossOffset ? this.#lossOffset : 0);
     const manifest =
       cleaned === remote.manifest
         ? cleaned
-        : { ...cleaned, purgeOffset, wholeFrom: Math.max(cleaned.wholeFrom, this.#end) };
+        : { ...cleaned, purgeOffset, lossOffset, wholeFrom: Math.max(cleaned.wholeFrom, this.#end) };
     return this.isDone ? { ...manifest, compactedEnd: Math.max(manifest.compactedEnd, this.#end) } : manifest;
   }
 
@@ -188,6 +192,9 @@ export class RemoteCompaction {
       cleanableEnd: Math.min(Math.max(log.startOffset, log.compactedEnd), neededFrom),
       onPurged: (offset: Offset) => {
         this.#purgeOffset = Math.max(this.#purgeOffset, offset + 1);
+      },
+      onLost: (offset: Offset) => {
+        this.#lossOffset = Math.max(this.#lossOffset, offset + 1);
       },
       // Keep four kinds of batches even if they become empty. The last batch of the compacted range stays, because the
       // copy must not end in a gap, and a recovering log continues at the last stable offset. A reset of the producers

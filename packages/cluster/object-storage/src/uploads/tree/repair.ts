@@ -6,7 +6,7 @@ import { type Offset, present } from '@moldau/base';
 import { TierRoot } from '@moldau/proto';
 import type { BlobWriter } from '../../formats/blob-writer.ts';
 import type { Pointer } from '../../formats/object-key.ts';
-import { emptyAt, type PartitionManifest, purgeOffsetWith } from '../../formats/partition-manifest.ts';
+import { emptyAt, type PartitionManifest, purgesWith } from '../../formats/partition-manifest.ts';
 import { hasSecondWay } from '../../formats/second-copy.ts';
 import { bytesOf, joined, type TreeEntry } from '../../formats/tree-entry.ts';
 import { entriesOf, lossOf } from '../../reads/inspection.ts';
@@ -99,7 +99,7 @@ class Repair {
       ...ends,
       root,
       bytes: bytesOf(entries),
-      purgeOffset: purgeOffsetWith(manifest, log, { base: this.#diskStart, end: manifest.end }),
+      ...purgesWith(manifest, log, { base: this.#diskStart, end: manifest.end }),
       wholeFrom: Math.max(manifest.wholeFrom, log.endOffset),
     };
   }

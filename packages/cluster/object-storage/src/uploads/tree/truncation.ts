@@ -4,6 +4,7 @@
  * the records, and garbage collection treats the manifest like any other.
  */
 import { type Checksum, concatBytes, type Offset, type ProducerEpoch } from '@moldau/base';
+import { purgesBelow } from '@moldau/log';
 import { TierEntry, TierRoot, type TierTransaction, type TierTruncation } from '@moldau/proto';
 import { assignBatch, batchEndOffset, isControl, markerBatch, producerResetBatch, splitBatches } from '@moldau/records';
 import type { BlobWriter } from '../../formats/blob-writer.ts';
@@ -113,7 +114,7 @@ export async function withoutTail(remote: RemoteLog, out: BlobWriter): Promise<P
 
 /** Returns the manifest with its offsets and epochs limited to a lower end. Its tree is still the old one. */
 function endingAt(manifest: PartitionManifest, end: Offset): PartitionManifest {
-  const { compactedEnd, firstCopyEnd, wholeFrom, purgeOffset, epochs } = manifest;
+  const { compactedEnd, firstCopyEnd, wholeFrom, epochs } = manifest;
   return {
     ...manifest,
     truncation: undefined,
@@ -121,7 +122,7 @@ function endingAt(manifest: PartitionManifest, end: Offset): PartitionManifest {
     compactedEnd: Math.min(compactedEnd, end),
     firstCopyEnd: Math.min(firstCopyEnd, end),
     wholeFrom: Math.min(wholeFrom, end),
-    purgeOffset: Math.min(purgeOffset, end),
+    ...purgesBelow(manifest, end),
     epochs: epochs.filter(({ startOffset }) => startOffset < end),
   };
 }

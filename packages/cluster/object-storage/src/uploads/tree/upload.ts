@@ -3,7 +3,7 @@ import type { PartitionLog } from '@moldau/log';
 import { batchEndOffset, splitBatches } from '@moldau/records';
 import type { BlobWriter } from '../../formats/blob-writer.ts';
 import type { TierLimits } from '../../formats/limits.ts';
-import { type PartitionManifest, purgeOffsetWith } from '../../formats/partition-manifest.ts';
+import { type PartitionManifest, purgesWith } from '../../formats/partition-manifest.ts';
 import { bytesOf, looseIndex, mayJoin, type RemoteConfig, type TreeEntry } from '../../formats/tree-entry.ts';
 import { DamagedRange, type RemoteLog } from '../../reads/remote-log.ts';
 import { batchesOf, type LocalLog, localBatches } from './local-batches.ts';
@@ -89,7 +89,7 @@ export async function upload(remote: RemoteLog, task: UploadTask): Promise<Parti
     // unfinished compaction got, or that of another replica. Otherwise use the log's compacted end, because manifests
     // written at level 15 of `metadata.version` have recorded no gaps.
     wholeFrom: Math.max(manifest.wholeFrom, hasGaps ? log.endOffset : log.compactedEnd),
-    purgeOffset: purgeOffsetWith(manifest, log, { base: manifest.end, end: scan.end }),
+    ...purgesWith(manifest, log, { base: manifest.end, end: scan.end }),
     ledMs: state?.ledMs ?? manifest.ledMs,
     packedMs: task.repacks || manifest.root === undefined ? wallMs : manifest.packedMs,
   };
