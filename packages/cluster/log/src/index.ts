@@ -4,6 +4,7 @@ export { AbortedBatches, EmptiedTransactions } from './compaction/emptied-transa
 export { enterKeys } from './compaction/enter-keys.ts';
 export { KeyDigest } from './compaction/key-digest.ts';
 export { OffsetMap } from './compaction/offset-map.ts';
+export { TombstoneExpiry } from './compaction/tombstone-expiry.ts';
 export { TombstoneGuard, UNCOMPACTABLE_EVENT } from './compaction/tombstone-guard.ts';
 export type { RangeCount, UnfinishedRecords } from './compaction/unfinished-records.ts';
 export type { CleanerLimits } from './directory/cleaner.ts';

@@ -1,6 +1,6 @@
 import type { Logger, MetricSample, ObjectStorage, PartitionId, Ports, RpcHandler, Timer, TopicId } from '@moldau/base';
 import { Hold, type TransactionCoordinator } from '@moldau/coordinators';
-import { allowsLossOffset, allowsLogStateInBucket, allowsSecondCopies, type ClusterImage } from '@moldau/metadata';
+import { allowsLogStateInBucket, allowsLossOffset, allowsSecondCopies, type ClusterImage } from '@moldau/metadata';
 import { type ClusterProblem, ControllerService, type PointStepRequest, PointStepResponse } from '@moldau/proto';
 import { PointSteps, pointFailure } from './backups/points/point-steps.ts';
 import type { ControllerAccess, Partition } from './broker-view.ts';

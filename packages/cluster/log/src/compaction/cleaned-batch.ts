@@ -63,6 +63,8 @@ export interface KeepRules {
   readonly onPurged?: (offset: Offset) => void;
   /** Called with offsets of dropped records that a consumer needs, at least with the highest of each batch. */
   readonly onLost?: (offset: Offset) => void;
+  /** Called for each batch that keeps a tombstone. */
+  readonly onTombstoneLeft?: () => void;
   /** Whether the batch must be kept as an empty header when it has no records left. */
   readonly isNeeded: (header: BatchHeader) => boolean;
   /** Whether the batch belongs to an aborted transaction. */
@@ -99,6 +101,7 @@ export async function cleanedBatch(
   if (rules.isAborted(header)) return rules.isNeeded(header) ? emptiedBatch(batch, ports.checksum) : undefined;
   const kept = await keptRecords(ports, batch, header, latestOfKeys(header, rules));
   if (kept === undefined) return uncompacted(batch, header, rules);
+  if (kept.hasTombstone) rules.onTombstoneLeft?.();
   const isDeferred = kept.isDoubtful && rules.guard.defers(header.baseOffset);
   if (rules.guard.isCollecting && kept.hasTombstone)
     await inSteps(collectTombstones(kept, header, rules), ports.timers);

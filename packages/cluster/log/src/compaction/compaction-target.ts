@@ -6,7 +6,9 @@ import type { Segment, SegmentFacts } from '../segment/segment.ts';
 import type { SegmentStore } from '../segment/segment-store.ts';
 
 /** What a compaction has removed so far. */
-export type Removals = Pick<Lineage, 'purgeOffset' | 'lossOffset' | 'supersedingEnd'>;
+export interface Removals extends Pick<Lineage, 'purgeOffset' | 'lossOffset' | 'supersedingEnd'> {
+  readonly isTombstoneLeft: boolean;
+}
 
 /** The interface through which one compaction reads and changes its log. */
 export interface CompactionTarget {
@@ -55,5 +57,5 @@ export interface CompactionTarget {
   /** Called before segments are replaced. */
   readonly removed: (removals: Removals) => void;
   /** Called when all segments before this offset are compacted. */
-  readonly compactedTo: (endOffset: Offset) => void;
+  readonly compactedTo: (endOffset: Offset, isTombstoneLeft: boolean) => void;
 }

@@ -95,6 +95,7 @@ export class Compaction {
   #purgeOffset: Offset = 0;
   #lossOffset: Offset = 0;
   #supersedingEnd: Offset = 0;
+  #isTombstoneLeft = false;
 
   constructor(ports: CompactionPorts, host: CompactionHost, log: CompactionTarget, plan: CompactionPlan) {
     this.#ports = ports;
@@ -205,12 +206,15 @@ export class Compaction {
     const onLost = (offset: Offset): void => {
       this.#lossOffset = Math.max(this.#lossOffset, offset + 1);
     };
+    const onTombstoneLeft = (): void => {
+      this.#isTombstoneLeft = true;
+    };
     for (const source of sources) {
       const aborted = new AbortedBatches(await this.#log.abortedIn(source));
       // A segment of generation 0 may hold a leader's batches. Higher generations were written by this replica.
       const isFromLeader = source.generation === 0;
       const isAborted = (header: BatchHeader): boolean => aborted.has(header);
-      const sourceRules = { ...rules, isFromLeader, onPurged, onLost, isAborted };
+      const sourceRules = { ...rules, isFromLeader, onPurged, onLost, onTombstoneLeft, isAborted };
       let offsetCount = 0;
       const isChecked = await this.#scan(source, 0, async (batch, header) => {
         offsetCount += header.lastOffsetDelta + 1;
@@ -264,6 +268,7 @@ export class Compaction {
       purgeOffset: this.#purgeOffset,
       lossOffset: this.#lossOffset,
       supersedingEnd: this.#supersedingEnd,
+      isTombstoneLeft: this.#isTombstoneLeft,
     });
   }
 

@@ -17,6 +17,8 @@ export interface CompactibleLog {
   readonly writtenEnd: Offset | undefined;
   /** When a compaction last reached the end of its plan; undefined if none has in this run. */
   readonly compactedMs: number | undefined;
+  /** When the compacted part is compacted again, to drop its tombstones. */
+  readonly tombstonesDueMs: number;
 }
 
 /**
@@ -35,7 +37,7 @@ export interface CompactionPlan {
   readonly dirtyRatio: number;
   /** Whether a segment has waited for its compaction for longer than `max.compaction.lag.ms`. */
   readonly isOverdue: boolean;
-  /** Whether the log should be compacted now: it is overdue, or enough of it has not been compacted yet. */
+  /** Whether the log should be compacted now: it is overdue, enough of it is not compacted yet, or its tombstones are due. */
   readonly isDue: boolean;
   /** See {@link CompactionConfig.tombstoneMs}. */
   readonly tombstoneMs: number;
@@ -55,13 +57,14 @@ export function compactionPlan(log: CompactibleLog, config: CompactionConfig, no
   const dirtyStart = Math.max(log.startOffset, log.compactedEnd);
   const isResting = isWithin(log.compactedMs, nowMs, config.lagMsMax * REST_SHARE);
   let end = dirtyStart;
-  let [cleanBytes, dirtyBytes, isOverdue] = [0, 0, false];
+  let [cleanBytes, cleanEnd, dirtyBytes, isOverdue] = [0, -1, 0, false];
   for (const [index, segment] of log.segments.entries()) {
     const isClosing = !isResting && index === log.segments.length - 1 && closingMs(segment, config) <= nowMs;
     const segmentEnd = isClosing ? log.writtenEnd : log.segments[index + 1]?.baseOffset;
     if (segmentEnd === undefined || segmentEnd > log.stableEnd) break;
     if (segmentEnd <= dirtyStart) {
       cleanBytes += segment.sizeBytes;
+      cleanEnd = segmentEnd;
       continue;
     }
     if (config.lagMsMin > 0 && agesFromMs(segment, now) > nowMs - config.lagMsMin) break;
@@ -70,7 +73,8 @@ export function compactionPlan(log: CompactibleLog, config: CompactionConfig, no
     end = segmentEnd;
   }
   const dirtyRatio = dirtyBytes === 0 ? 0 : dirtyBytes / (cleanBytes + dirtyBytes);
-  const isDue = dirtyBytes > 0 && (isOverdue || dirtyRatio > config.dirtyRatioMin);
+  const isWholeSegments = dirtyBytes > 0 || cleanEnd === end;
+  const isDue = isWholeSegments && (isOverdue || dirtyRatio > config.dirtyRatioMin || log.tombstonesDueMs <= nowMs);
   return { dirtyStart, end, dirtyRatio, isOverdue, isDue, tombstoneMs: config.tombstoneMs };
 }
 

@@ -266,7 +266,7 @@ export class Cleaner {
       target.removed(removals);
       for (const { sources, compacted } of replacements) target.replace(sources, compacted);
       round.unsaved.add(target.segments);
-      if (compactedEnd !== undefined) target.compactedTo(compactedEnd);
+      if (compactedEnd !== undefined) target.compactedTo(compactedEnd, removals.isTombstoneLeft);
       this.#core.observer?.compacted(log);
     });
     // A compaction that goes on needs the space of the replaced segments.

@@ -20,6 +20,7 @@ import {
 } from '@moldau/records';
 import type { CompactionTarget } from '../compaction/compaction-target.ts';
 import { type CompactionPlan, closingMs, compactionPlan } from '../compaction/plan.ts';
+import { TombstoneExpiry } from '../compaction/tombstone-expiry.ts';
 import type { RangeCount, UnfinishedRecords } from '../compaction/unfinished-records.ts';
 import { type EpochEntry, EpochHistory } from '../epoch-history.ts';
 import { changesFiles, type LogNumber, type PartitionFrame, type ReplicaName } from '../journal/partition-frames.ts';
@@ -114,6 +115,7 @@ export class ReplicaLog implements PartitionLog, HostedLog, WrittenLog, CheckedL
   #trimmedStart: Offset = 0;
   #compactedEnd: Offset;
   #compactedMs: number | undefined;
+  readonly #tombstones: TombstoneExpiry;
   #compactableEnd: Offset | undefined;
   #lineage: Lineage;
   #tombstonesNeededFrom: (() => Offset) | undefined;
@@ -141,6 +143,7 @@ export class ReplicaLog implements PartitionLog, HostedLog, WrittenLog, CheckedL
     const { damagedAt, isIntactBefore } = beginnings;
     if (damagedAt !== undefined) this.#damage = new LogDamage(damagedAt, isIntactBefore);
     this.#compactedEnd = beginnings.compactedEnd;
+    this.#tombstones = new TombstoneExpiry(this.ageNowMs);
     this.#lineage = beginnings.lineage;
     this.#aborts = new RecentAborts(beginnings.aborted, beginnings.abortedEnd);
     this.#epochs.replaceWith(beginnings.epochs);
@@ -712,9 +715,9 @@ export class ReplicaLog implements PartitionLog, HostedLog, WrittenLog, CheckedL
     const sharedMs = sinceMs === undefined ? Number.POSITIVE_INFINITY : this.writer.sharedUntilMs(sinceMs);
     const { segments } = this.#segments;
     const isHeld = (segments[1]?.baseOffset ?? this.#at.written) > this.#deletableEnd;
-    const closesMs = this.#closingMs > this.ageNowMs ? this.#closingMs : Infinity;
+    const compactsMs = this.#compactableMs > this.ageNowMs ? this.#compactableMs : Infinity;
     const trimsMs = this.#trim === undefined || this.#isTrimDue ? Infinity : this.#trim.dueMs;
-    return Math.min(isHeld ? Infinity : expiryMs(segments, this.#config), producersMs, sharedMs, closesMs, trimsMs);
+    return Math.min(isHeld ? Infinity : expiryMs(segments, this.#config), producersMs, sharedMs, compactsMs, trimsMs);
   }
 
   get isSharing(): boolean {
@@ -729,7 +732,18 @@ export class ReplicaLog implements PartitionLog, HostedLog, WrittenLog, CheckedL
     if (this.#hold !== undefined) return !this.#isClosed && this.segmentCount > 1;
     if (this.#isClosed) return false;
     if (this.#config.compaction === undefined) return this.#isTrimDue;
-    return (this.#segments.segments.at(-1)?.baseOffset ?? 0) > this.#dirtyStart || this.#closingMs <= this.ageNowMs;
+    return (this.#segments.segments.at(-1)?.baseOffset ?? 0) > this.#dirtyStart || this.#compactableMs <= this.ageNowMs;
+  }
+
+  /** When the log has something to compact by its age alone. */
+  get #compactableMs(): number {
+    return Math.min(this.#closingMs, this.#tombstonesDueMs);
+  }
+
+  get #tombstonesDueMs(): number {
+    const [{ compaction }, [first]] = [this.#config, this.#segments.segments];
+    if (compaction === undefined || first === undefined || this.#compactedEnd <= this.#at.start) return Infinity;
+    return this.#tombstones.dueMs(compaction, first.createdMs);
   }
 
   get #dirtyStart(): Offset {
@@ -759,7 +773,7 @@ export class ReplicaLog implements PartitionLog, HostedLog, WrittenLog, CheckedL
     const { start: startOffset, captured, written } = this.#at;
     const writtenEnd = captured === written ? written : undefined;
     const compacted = { compactedEnd: this.#compactedEnd, compactedMs: this.#compactedMs };
-    const log = { segments, startOffset, stableEnd, writtenEnd, ...compacted };
+    const log = { segments, startOffset, stableEnd, writtenEnd, ...compacted, tombstonesDueMs: this.#tombstonesDueMs };
     if (this.#isTrimDue) return trimPlan(log);
     return compaction && compactionPlan(log, compaction, this.#host.ageClock.now());
   }
@@ -805,8 +819,9 @@ export class ReplicaLog implements PartitionLog, HostedLog, WrittenLog, CheckedL
             supersedingEpoch: this.#epochs.epochAt(supersedingEnd - 1),
           }),
         }),
-      compactedTo: (endOffset) => {
+      compactedTo: (endOffset, isTombstoneLeft) => {
         if (endOffset === end && trimmedStart === undefined) this.#compactedMs = this.ageNowMs;
+        if ((trimmedStart ?? hold) === undefined) this.#tombstones.compacted(this.ageNowMs, isTombstoneLeft);
         // A trim and a thinning have not looked at keys. A later compaction must do that.
         if (trimmedStart !== undefined) [this.#trimmedStart, this.#trim] = [trimmedStart, undefined];
         else if (hold === undefined) this.#compactedEnd = endOffset;

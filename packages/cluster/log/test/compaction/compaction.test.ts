@@ -111,7 +111,7 @@ describe('compaction', () => {
       };
       await more();
       // That version has counted the tombstones as compacted.
-      hosted(log).openForCompaction(0).compactedTo(end);
+      hosted(log).openForCompaction(0).compactedTo(end, true);
       directory.startCompaction(() => ({ ...LIMITS, mapBytesMax, backoffMs: 3_600_000 }));
       let pairs: string[] = [];
       for (let day = 0; day < 5; day++) {

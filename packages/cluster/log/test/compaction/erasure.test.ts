@@ -80,7 +80,7 @@ describe('a deleted value', () => {
     await passDays(world, directory, 8);
     expect(filesWith(world, SECRET)).toEqual([]);
     await passDays(world, directory, 30);
-    expect(metric(directory, 'moldau_log_compactions_total')).toBe(2);
+    expect(metric(directory, 'moldau_log_compactions_total')).toBe(3);
     expect([hosted(log).hasUncompactedSegments, hosted(log).retentionDueMs]).toEqual([false, Infinity]);
   });
 
@@ -157,6 +157,29 @@ describe('a deleted value', () => {
       expect(setAside()).toEqual([]);
     },
   );
+});
+
+describe('the key of a tombstone', () => {
+  test.each([
+    ['without a restart', 15],
+    ['with a restart every three days', 3],
+  ])('leaves all files of a quiet log within 15 days, %s', async (seed, upDays) => {
+    let [world, directory, log] = await opened(seed);
+    write(log, SECRET, 'an address');
+    write(log, 'bob', '1');
+    write(log, SECRET, null);
+    for (let day = 1; day <= 15; day++) {
+      await passDays(world, directory, 1);
+      if (day === 8) expect(await pairsOf(world, log)).toEqual(['1 bob=1', `2 ${SECRET}=null`]);
+      if (day % upDays !== 0) continue;
+      await world.settle(directory.close({ clean: true }));
+      world.kill();
+      [directory, log] = await reopen(world, WEEKLY);
+      startCleaner(directory);
+    }
+    expect([filesWith(world, SECRET), await pairsOf(world, log)]).toEqual([[], ['1 bob=1']]);
+    expect([log.purgeOffset, log.endOffset]).toEqual([3, 3]);
+  });
 });
 
 describe('the compaction of last segments', () => {

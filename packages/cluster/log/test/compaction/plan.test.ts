@@ -26,6 +26,7 @@ function logOf(changes: Partial<CompactibleLog> = {}): CompactibleLog {
     compactedEnd: 0,
     writtenEnd: 45,
     compactedMs: undefined,
+    tombstonesDueMs: Infinity,
     ...changes,
   };
 }
@@ -84,4 +85,11 @@ test('segment groups: join neighbours up to the size of a segment', () => {
     [2],
     [1],
   ]);
+});
+
+test.each<[string, Partial<CompactibleLog>, boolean]>([
+  ['whole segments', { compactedEnd: 40 }, true],
+  ['a part of the segment that takes appends', { compactedEnd: 42 }, false],
+])('plan: tombstones that are due in %s', (_, log, isDue) => {
+  expect(compactionPlan(logOf({ ...log, tombstonesDueMs: 0 }), CONFIG, NOW)).toMatchObject({ isDue });
 });

@@ -36,7 +36,7 @@ export class Compactions {
       if (
         config.compaction === undefined ||
         manifest.stableEnd < manifest.firstCopyEnd ||
-        dirtyStart >= manifest.stableEnd
+        (dirtyStart >= manifest.stableEnd && !led.areTombstonesDue)
       )
         continue;
       const periodMs = Math.min(limits.mergeMs, config.compaction.lagMsMax);
@@ -57,7 +57,7 @@ export class Compactions {
     const stepBytes = limits.roundBytes / 2;
     const budget = { bytes: stepBytes };
     const changes: ManifestChange[] = [];
-    const partial: LedManifest[] = [];
+    const ended: (readonly [LedManifest, RemoteCompaction])[] = [];
     for (const led of this.#queue) {
       if (budget.bytes <= 0 || out.hasFailed) break;
       const base = led.manifest;
@@ -81,7 +81,7 @@ export class Compactions {
           partition: led.partition.partition,
           offset,
         });
-      if (led.compaction?.isPartial) partial.push(led);
+      if (led.compaction !== undefined) ended.push([led, led.compaction]);
       led.compaction = undefined;
       led.considered = next && { wallMs: ports.clock.wallMs(), bytes: next.bytes };
       this.#queue.delete(led);
@@ -90,8 +90,11 @@ export class Compactions {
     try {
       await out.finish();
       for (const led of await commits.commit(changes, out.generation)) lost.delete(led);
-      // Go on after the others have had their turn. Eviction and refills may be waiting for the rest.
-      for (const led of partial) if (!lost.has(led)) this.#queue.add(led);
+      for (const [led, { isPartial, isTombstoneLeft }] of ended.filter(([each]) => !lost.has(each))) {
+        led.tombstones.compacted(led.partition.log.ageNowMs, isTombstoneLeft);
+        // Go on after the others have had their turn. Eviction and refills may be waiting for the rest.
+        if (isPartial) this.#queue.add(led);
+      }
     } finally {
       for (const led of lost) [led.compaction, led.considered] = [undefined, undefined];
     }
@@ -113,7 +116,8 @@ export class Compactions {
     if (compaction === undefined || !led.isReady) return undefined;
     const [remote, nowMs] = [new RemoteLog(cache, led.manifest), log.ageNowMs];
     if (led.compaction === undefined) {
-      const end = await compactionEnd(remote, compaction, { nowMs, ledMs: led.ledMs(ports.clock.nowMs()) });
+      const dirtyEnd = await compactionEnd(remote, compaction, { nowMs, ledMs: led.ledMs(ports.clock.nowMs()) });
+      const end = dirtyEnd ?? (led.areTombstonesDue ? remote.manifest.compactedEnd : undefined);
       if (end === undefined) return remote.manifest;
       if (!hasSameRecords(remote.manifest, led.manifest)) return undefined;
       led.compaction = new RemoteCompaction(ports, remote, end);

@@ -1,4 +1,5 @@
 import type { LeaderEpoch, Offset } from '@moldau/base';
+import { TombstoneExpiry } from '@moldau/log';
 import type { Partition, PartitionLeader } from '../broker-view.ts';
 import type { ManifestKey } from '../coordinator/coordinator-records.ts';
 import { continues, emptyAt, NEW_MANIFEST, type PartitionManifest, startingAt } from '../formats/partition-manifest.ts';
@@ -55,6 +56,7 @@ export class LedManifest {
   /** When the leader last checked whether the copy in the bucket needs compaction, and the size of the copy then. */
   considered: { readonly wallMs: number; readonly bytes: number } | undefined;
   compaction: RemoteCompaction | undefined;
+  tombstones: TombstoneExpiry;
   /** Whether a fork, a deletion of the topic or a reset of the cluster folder is waiting for this partition's upload. */
   isHurried = false;
   /**
@@ -92,6 +94,7 @@ export class LedManifest {
     this.key = { tierId: partition.tierId, partition: partition.partition };
     this.leaderEpoch = partition.state.leaderEpoch;
     this.kept = new KeptRecords(partition);
+    this.tombstones = new TombstoneExpiry(partition.log.ageNowMs);
     this.beganMs = nowMs;
     this.waiting = { end: partition.highWatermark, sinceMs: nowMs };
     this.#leader = partition.leader;
@@ -136,6 +139,14 @@ export class LedManifest {
       retentionBytes: config.retentionBytes,
       compaction: log.config.compaction,
     };
+  }
+
+  /** Whether the compacted part of the copy is to be compacted again, to drop its tombstones. */
+  get areTombstonesDue(): boolean {
+    const { start, compactedEnd, newestMs } = this.manifest;
+    const { config, ageNowMs } = this.partition.log;
+    if (config.compaction === undefined || compactedEnd <= start) return false;
+    return this.tombstones.dueMs(config.compaction, newestMs) <= ageNowMs;
   }
 
   /** The batches below this offset are to be uploaded. */
@@ -205,7 +216,10 @@ export class LedManifest {
     const mayBeForeign = this.manifest.end < 0 || this.#beginsAgain || manifest.end < this.manifest.end;
     const mayHaveGaps = config.isCompacted || log.compactedEnd > 0 || config.queueGroups.length > 0;
     const mayDiffer = mayBeForeign && manifest.root !== undefined && mayHaveGaps;
-    if (!hasSameRecords(manifest, this.manifest)) this.compaction = undefined;
+    if (!hasSameRecords(manifest, this.manifest)) {
+      this.compaction = undefined;
+      this.tombstones = new TombstoneExpiry(log.ageNowMs);
+    }
     this.#earlierLedMs ??= manifest.ledMs;
     this.committed(manifest, saved);
     this.#beginsAgain =

@@ -168,7 +168,9 @@ export class TreeWorld {
       this.#compaction = new RemoteCompaction(this.ports, remote, end);
     }
     const compaction = this.#compaction;
-    await this.#commit((out) => compaction.step(remote, { out, log, config, nowMs, budget: { bytes }, storesLossOffset: true }));
+    await this.#commit((out) =>
+      compaction.step(remote, { out, log, config, nowMs, budget: { bytes }, storesLossOffset: true }),
+    );
     return true;
   }
 

@@ -80,7 +80,8 @@ test('purge offset: a tombstone that only the bucket has dropped is noticed, als
 });
 
 test('loss offset: a consumer misses nothing if the bucket has dropped only markers, and fails after a tombstone', async () => {
-  const world = await withValue('markers', EVICTING, 19);
+  const world = await withValue('markers', EVICTING);
+  world.controller.setMetadataVersion(19);
   const consumer = world.user.consumer({ assignments: [{ topic: 't', from: 'earliest' }] });
   const next = async (): Promise<void> => {
     for await (const _ of consumer) return await consumer.commit();
@@ -90,7 +91,10 @@ test('loss offset: a consumer misses nothing if the bucket has dropped only mark
   for (const value of ['1', '2'])
     await world.settle(producer.transaction((open) => open.send('t', { key: 'k0', value })));
   await churn(world);
-  expect(world.led.history.purge).toMatchObject({ purgeOffset: expect.toSatisfy((offset) => offset > 1), lossOffset: 0 });
+  expect(world.led.history.purge).toMatchObject({
+    purgeOffset: expect.toSatisfy((offset) => offset > 1),
+    lossOffset: 0,
+  });
   await world.settle(next());
   await deleteKey(world);
   await expect(world.settle(next())).rejects.toThrow(MissedDeletionsError);

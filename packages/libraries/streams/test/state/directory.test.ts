@@ -178,7 +178,8 @@ describe('state directory', () => {
     const secret = 'Qx7Zk2Vw9Jp4';
     const hasSecret = () =>
       readdirSync(path, { recursive: true, withFileTypes: true }).some(
-        (each) => each.isFile() && each.name !== 'LOCK' && readFileSync(join(each.parentPath, each.name)).includes(secret),
+        (each) =>
+          each.isFile() && each.name !== 'LOCK' && readFileSync(join(each.parentPath, each.name)).includes(secret),
       );
     const passDays = (days: number) => {
       ports.time.ms += days * 24 * 3_600_000;

@@ -115,9 +115,7 @@ export class PartitionCopier {
     if (loss !== undefined) throw new Divergence(loss.reason);
     if (isDoubtful) this.#history.release({ partition: this.#at.partition, endOffset: found.endOffset, lastEpoch });
     const isPassed = start === end && start > found.endOffset;
-    const copy = isPassed
-      ? await this.#append(found, { records: NO_BYTES, logStartOffset: start })
-      : found;
+    const copy = isPassed ? await this.#append(found, { records: NO_BYTES, logStartOffset: start }) : found;
     this.#endOffset = copy.endOffset;
     const resumed = await resume(reader, { ...sides, copy, creditBytes: creditBytes() }, this.#call.signal);
     if ('reason' in resumed) throw new Divergence(resumed.reason);

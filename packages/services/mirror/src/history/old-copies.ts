@@ -88,7 +88,11 @@ export async function restoreOldCopies(
     const endOffset = Math.min(end, old.endOffset);
     await truncateMirrored(target, at, { offset: 0, expectedEnd: copy.endOffset }, call);
     const whole = { at: from, offset: 0, startOffset, endOffset, open: new Map() };
-    await copyTail(target, whole, at, call, { isStopped: true, purgeOffset: old.purgeOffset, lossOffset: old.lossOffset });
+    await copyTail(target, whole, at, call, {
+      isStopped: true,
+      purgeOffset: old.purgeOffset,
+      lossOffset: old.lossOffset,
+    });
     note(
       `topic ${topic.name}: partition ${at.partition} was being copied anew, so it has its old copy again, from ${old.savedTopic}`,
     );

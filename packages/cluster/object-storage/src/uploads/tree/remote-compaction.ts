@@ -104,6 +104,7 @@ export class RemoteCompaction {
   #cleanedEnd: Offset = 0;
   #purgeOffset: Offset = 0;
   #lossOffset: Offset = 0;
+  #isTombstoneLeft = false;
 
   constructor(ports: CompactionPorts, { manifest, blobs }: RemoteLog, end: Offset) {
     this.#ports = ports;
@@ -120,6 +121,10 @@ export class RemoteCompaction {
   /** The base offset of the first batch that could not be compacted. The tombstones after it are kept. */
   get uncompactable(): Offset | undefined {
     return this.#guard.uncompactable;
+  }
+
+  get isTombstoneLeft(): boolean {
+    return this.#isTombstoneLeft;
   }
 
   get isDone(): boolean {
@@ -195,6 +200,9 @@ export class RemoteCompaction {
       },
       onLost: (offset: Offset) => {
         this.#lossOffset = Math.max(this.#lossOffset, offset + 1);
+      },
+      onTombstoneLeft: () => {
+        this.#isTombstoneLeft = true;
       },
       // Keep four kinds of batches even if they become empty. The last batch of the compacted range stays, because the
       // copy must not end in a gap, and a recovering log continues at the last stable offset. A reset of the producers

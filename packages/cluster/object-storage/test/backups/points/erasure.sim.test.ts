@@ -67,6 +67,19 @@ describe('erasure', () => {
     },
   );
 
+  test('the tombstone of a quiet topic leaves the replicas and the bucket, also under a new leader', async () => {
+    const world = await tieredWorld('tombstone', {
+      configs: { ...COMPACTED, 'delete.retention.ms': '1000' },
+    });
+    await world.write(['ann=1', 'ann', 'bob=1']);
+    await world.run(25_000);
+    expect(await world.read()).toEqual(['ann', 'bob=1']);
+    await world.moveLeader(2);
+    const logs = [1, 2, 3].map((id) => world.broker(id).replica(world.topicId, 0)?.log);
+    await world.until(() => [world.led.history.manifest, ...logs].every((each) => each?.purgeOffset === 2), 200_000);
+    expect(await world.read()).toEqual(['bob=1']);
+  });
+
   test('a new record makes the copy in the bucket overdue by its upload, not by its timestamp or its neighbours', async () => {
     const configs = { ...COMPACTED, 'max.compaction.lag.ms': '10000' };
     const world = await tieredWorld('own age', { configs, tuning: { ...TUNING, extentBytes: 20_000 } });

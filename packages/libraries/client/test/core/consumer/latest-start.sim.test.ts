@@ -68,7 +68,7 @@ sceneTests(95, ['Kafka'])('earliest: a start that is found late is committed too
   const consumer = scene.member({ autoCommit: false });
   await consumer.start();
   expect(await scene.committed()).toBeUndefined();
-  scene.rules.intercept = undefined;
+  scene.rules.intercept = () => undefined;
   const seen = scene.follow(consumer);
   await scene.until(() => seen() === 'a');
   expect(await scene.committed()).toBe(0n);

@@ -390,7 +390,9 @@ export class Fetcher {
       rack: state.leaderOnlyUntilMs === undefined ? this.#options.rack : '',
       keepsTombstones: this.#checksDeletions || this.#options.history?.(reader) !== undefined,
       // The commits of a member need its clean offset, also if no record follows.
-      confirm: reader.awaitsCheck || (this.#options.group !== undefined && this.#checksDeletions && reader.cleanOffset === undefined),
+      confirm:
+        reader.awaitsCheck ||
+        (this.#options.group !== undefined && this.#checksDeletions && reader.cleanOffset === undefined),
     };
     state.creditBytes = wanted.creditBytes + reader.waitingBytes;
     state.phase = 'subscribed';
