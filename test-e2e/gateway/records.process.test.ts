@@ -72,7 +72,7 @@ describe('gateway produce', () => {
     await api.post(`${write}?key=k`, Uint8Array.of(0, 255), { 'content-type': 'application/octet-stream' });
     await api.post(write, { value: null });
     await api.post(write, gzipSync('{"value":"z"}'), { 'content-encoding': 'gzip' });
-    await api.post(write, Buffer.from('\ufeff{"value":"é"}\r\n\r\n{"value":1}', 'utf16le'), LINES);
+    await api.post(write, Buffer.from('\ufeff{"value":"é"}\r\n\r\n{"value":1}'), LINES);
     const values = valuesOf(await api.get(`${read}?value_format=hex`));
     expect(values).toEqual(['61', '226122', 'ff00', 'ff01', '00ff', null, '7a', 'c3a9', '31']);
   });

@@ -1,7 +1,7 @@
 /** Reads the settings `sasl.oauthbearer.*` of a broker. */
 import { getOrCreate, isLoopback, type Logger, quoted } from '@moldau/base';
 import type { JwksOptions } from '@moldau/host';
-import { ConfigError, listenerPrefix, propertiesText, type Settings } from '@moldau/settings';
+import { ConfigError, listenerPrefix, type Settings } from '@moldau/settings';
 import { oauthWarnings } from './oauth-warnings.ts';
 
 const JWKS_URL = 'sasl.oauthbearer.jwks.endpoint.url';
@@ -23,7 +23,6 @@ export function verifierOptions(ofNode: Settings, listener: string): JwksOptions
     throw new ConfigError(`${GROUPS_CLAIM} has no effect without ACLs: set authorizer.class.name, or remove it`);
   return {
     url: jwksUrl(settings, listener),
-    decodeText: propertiesText,
     refreshMs: settings.integer('sasl.oauthbearer.jwks.endpoint.refresh.ms'),
     audiences: settings.list('sasl.oauthbearer.expected.audience'),
     issuer: settings.text('sasl.oauthbearer.expected.issuer'),

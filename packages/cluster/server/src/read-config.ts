@@ -1,7 +1,7 @@
 import { createReadStream } from 'node:fs';
 import path from 'node:path';
-import { readUpTo } from '@moldau/base';
-import { ConfigError, PROPERTIES_BYTES_MAX, propertiesText, readSettings, type SettingSources } from '@moldau/settings';
+import { InputError, readUpTo, utf8Text } from '@moldau/base';
+import { ConfigError, PROPERTIES_BYTES_MAX, readSettings, type SettingSources } from '@moldau/settings';
 import { type NodeConfig, nodeConfig } from './node-config.ts';
 
 /** Where the settings of a node come from. */
@@ -24,10 +24,11 @@ export async function readConfig({
     try {
       const bytes = await readUpTo(createReadStream(configFile), PROPERTIES_BYTES_MAX);
       if (bytes === undefined) throw new ConfigError(`it has more than ${PROPERTIES_BYTES_MAX} bytes`);
-      file = { path: configFile, text: propertiesText(bytes), directory: path.resolve(configFile, '..') };
+      file = { path: configFile, text: utf8Text(bytes, 'it'), directory: path.resolve(configFile, '..') };
     } catch (error) {
       const why = error instanceof Error ? error.message : String(error);
-      throw new ConfigError(`--config ${configFile} cannot be read: ${why}`, { cause: error });
+      const hint = error instanceof InputError ? `; ${error.hint}` : '';
+      throw new ConfigError(`--config ${configFile} cannot be read: ${why}${hint}`, { cause: error });
     }
   }
   const { settings, warnings, doubts } = readSettings({ ...(file && { file }), env, sets });

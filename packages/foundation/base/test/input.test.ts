@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { bytesOfString, lines, unixMsProblem, windows1252Decode, withoutComments } from '../src/index.ts';
+import { bytesOfString, lines, textIn, unixMsProblem, withoutComments } from '../src/index.ts';
 
 test.each([
   [1_798_200_000, '1798200000 looks like seconds, but times are in ms: write 1798200000000'],
@@ -27,7 +27,7 @@ test('Unix ms: a job is not due at a small number, except 0', () => {
 });
 
 test('Windows-1252: the bytes that Latin-1 leaves to control characters are signs', () => {
-  expect(windows1252Decode(Uint8Array.of(0x41, 0x80, 0x84, 0x93, 0x96, 0x9f, 0xf6))).toBe('A€„“–Ÿö');
+  expect(textIn('latin1', Uint8Array.of(0x41, 0x80, 0x84, 0x93, 0x96, 0x9f, 0xf6))).toBe('A€„“–Ÿö');
 });
 
 test.each([

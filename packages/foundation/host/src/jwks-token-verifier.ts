@@ -8,6 +8,7 @@ import {
   sleep,
   type TokenVerdict,
   type TokenVerifier,
+  utf8Text,
 } from '@moldau/base';
 import type { JWTPayload, JWTVerifyGetKey, JWTVerifyOptions } from 'jose';
 import { httpRequest } from './http/http-request.ts';
@@ -41,8 +42,6 @@ const BAD_SIGNATURE = 'it is not a JSON Web Token with a valid signature';
 export interface JwksOptions extends ClaimRules {
   /** Address of the key set: `https:`, `http:` or `file:`. Redirects are not followed. */
   readonly url: URL;
-  /** Decodes the key set, which may be a file that an editor has saved. */
-  readonly decodeText: (bytes: Uint8Array) => string;
   /** The keys are read again by the first login after this time. */
   readonly refreshMs: number;
   /** A token must name one of them. Empty: it must name none. */
@@ -117,7 +116,7 @@ export class JwksTokenVerifier implements TokenVerifier {
   /** Returns whether the keys were read. Otherwise the known ones stay, so that logins survive an outage. */
   async #read(): Promise<boolean> {
     const { clock, timers, logger } = this.#ports;
-    const { url, refreshMs, decodeText } = this.#options;
+    const { url, refreshMs } = this.#options;
     const { createLocalJWKSet } = await import('jose');
     const pauseMs = this.#readMs + READ_PAUSE_MS - clock.nowMs();
     if (pauseMs > 0) await sleep(timers, pauseMs);
@@ -127,7 +126,7 @@ export class JwksTokenVerifier implements TokenVerifier {
     try {
       const bytes = await readKeySet(url, abort.signal);
       if (bytes === undefined) throw new Error(`the key set has more than ${KEY_SET_BYTES_MAX} bytes`);
-      this.#keys = createLocalJWKSet(JSON.parse(decodeText(bytes)));
+      this.#keys = createLocalJWKSet(JSON.parse(utf8Text(bytes, 'the key set')));
       this.#freshUntilMs = clock.nowMs() + refreshMs;
       return true;
     } catch (error) {

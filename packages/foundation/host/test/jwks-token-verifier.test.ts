@@ -53,7 +53,6 @@ async function open(options: Partial<JwksOptions> = {}) {
   const url = new URL(`http://127.0.0.1:${(server.address() as AddressInfo).port}/keys`);
   const verifier = new JwksTokenVerifier(ports, {
     url,
-    decodeText: (bytes) => new TextDecoder().decode(bytes),
     refreshMs: REFRESH_MS,
     audiences: ['moldau'],
     issuer: 'provider',

@@ -1,12 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import {
-  parseProperties,
-  propertiesText,
-  readSettings,
-  SETTING_DEFINITIONS,
-  type SettingSources,
-} from '../src/index.ts';
+import { parseProperties, readSettings, SETTING_DEFINITIONS, type SettingSources } from '../src/index.ts';
 import { parseSetting } from '../src/node/setting.ts';
 
 const BROKER = `
@@ -146,24 +140,6 @@ describe('sources', () => {
   ])('properties file: %j', (text, expected) => {
     expect(parseProperties(text, 'f').map(({ name, value }) => [name, value])).toEqual(expected);
   });
-
-  test.each([
-    ['UTF-8', Buffer.from('\ufefflog.dirs=/donn\u00e9es')],
-    ['Latin-1', Buffer.from('log.dirs=/donn\u00e9es', 'latin1')],
-    ['UTF-16', Buffer.from('\ufefflog.dirs=/donn\u00e9es', 'utf16le')],
-    ['UTF-16, big endian', Buffer.from('\ufefflog.dirs=/donn\u00e9es', 'utf16le').swap16()],
-  ])('properties file: encoded in %s', (_, bytes) => {
-    expect(propertiesText(bytes)).toBe('log.dirs=/donn\u00e9es');
-  });
-
-  test.each(['\udc00=3\nd=4', 'c=\ud800\nd=4', 'c=\ud800'])(
-    'properties file: the UTF-16 %j is rejected with its line',
-    (rest) => {
-      const bytes = Buffer.from(`\ufeffa=\u010a\u{1f40a}\r\nb=2\n${rest}`, 'utf16le');
-      expect(() => propertiesText(bytes)).toThrow('line 3 is not UTF-16LE');
-      expect(() => propertiesText(bytes.swap16())).toThrow('line 3 is not UTF-16BE');
-    },
-  );
 
   test.each([
     ['log.cleanup.policy=', ''],

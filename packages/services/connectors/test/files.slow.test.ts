@@ -90,8 +90,8 @@ test.each([
   ['UTF-8 with a mark', Buffer.from('\ufeff€ਊü\r\n😀\r\n'), {}],
   ['CR', Buffer.from('€ਊü\r😀\r'), {}],
   ['two files with marks in one', Buffer.from('\ufeff€ਊü\n\ufeff😀\n'), {}],
-  ['UTF-16LE', utf16('\ufeff€ਊü\r\n😀\r\n'), { encoding: 'latin1' }],
-  ['UTF-16BE', utf16('\ufeff€ਊü\n😀\n').swap16(), {}],
+  ['UTF-16LE', utf16('\ufeff€ਊü\r\n😀\r\n'), { encoding: 'utf-16le' }],
+  ['UTF-16BE', utf16('\ufeff€ਊü\n😀\n').swap16(), { encoding: 'utf-16be' }],
   ['UTF-16 without a mark', utf16('€ਊü\n😀\n'), { encoding: 'UTF-16LE' }],
 ])('FileSource: reads %s that comes byte by byte', async (_, bytes, config) => {
   const { driver, read } = source(config);
@@ -104,11 +104,20 @@ test.each([
   expect([...values, ...(await read(2 - values.length))]).toEqual(['€ਊü', '😀']);
 });
 
-test('FileSource: reads Latin-1 as Windows saves it, and rejects UTF-8 for it', async () => {
-  writeFileSync(file, Buffer.from('\x80 f\xfcr \x93x\x94\nf\xc3\xbcr\n', 'latin1'));
+test('FileSource: reads Latin-1 as Windows saves it', async () => {
+  writeFileSync(file, Buffer.from('\x80 f\xfcr \x93x\x94\n', 'latin1'));
   const { read } = source({ encoding: 'latin1' });
   expect(await read(1)).toEqual(['€ für “x”']);
-  await expect(read(1)).rejects.toThrow('The line at byte 10 of "a.log" cannot be read. It is UTF-8');
+});
+
+test('FileSource: an offset in a file of UTF-16 stays until the encoding is set, also if errors are tolerated', async () => {
+  writeFileSync(file, utf16('\ufeffone\r\n'));
+  const first = source({ encoding: 'utf-16le' });
+  expect(await first.read(1)).toEqual(['one']);
+  appendFileSync(file, utf16('two\r\n'));
+  const unset = source({ 'errors.tolerance': 'all' }, { offsets: first.driver.offsets });
+  await expect(unset.read(1)).rejects.toThrow('The file "a.log" is not utf-8. Set `encoding`');
+  expect(await source({ encoding: 'utf-16le' }, { offsets: unset.driver.offsets }).read(1)).toEqual(['two']);
 });
 
 test('FileSource: takes a last line without an end after partial.line.ms, and once', async () => {
@@ -344,7 +353,7 @@ test('FileSink: bad config', async () => {
   for (const path of outsidePaths())
     await expect(sink({ file: path }).put('x')).rejects.toThrow('outside the directories');
   writeFileSync(file, utf16('\ufeffa\n'));
-  await expect(sink().put('x')).rejects.toThrow('is UTF-16');
+  await expect(sink().put('x')).rejects.toThrow('is not UTF-8');
 });
 
 test('FileSource: its note says what it waits for', async () => {

@@ -1,7 +1,7 @@
 import { childTexts, memberTexts } from '@moldau/base';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { concatenatedObjects, recordLines, textChunks } from '../src/produce/json-texts.ts';
+import { bodyChunks, concatenatedObjects, recordLines } from '../src/produce/json-texts.ts';
 
 const RUNS = { numRuns: 150 };
 const objects = fc.array(
@@ -12,7 +12,7 @@ async function* lines(chunks: Uint8Array[]): AsyncGenerator<string> {
   for await (const { read } of recordLines(chunks)) yield read();
 }
 
-const concatenated = (chunks: Uint8Array[]) => concatenatedObjects(textChunks(chunks));
+const concatenated = (chunks: Uint8Array[]) => concatenatedObjects(bodyChunks(chunks));
 
 async function cut(split: typeof lines, bytes: Uint8Array, size: number): Promise<string[]> {
   const chunks = Array.from({ length: Math.ceil(bytes.length / size) }, (_, at) =>
@@ -25,11 +25,10 @@ async function cut(split: typeof lines, bytes: Uint8Array, size: number): Promis
 
 describe('texts of records', () => {
   test('they do not depend on where the chunks of a body end', async () => {
-    const encodings = fc.constantFrom('utf8', 'utf16le');
     await fc.assert(
-      fc.asyncProperty(objects, fc.integer({ min: 1, max: 40 }), encodings, async (values, size, encoding) => {
+      fc.asyncProperty(objects, fc.integer({ min: 1, max: 40 }), async (values, size) => {
         const texts = values.map((value) => JSON.stringify(value));
-        const body = Buffer.from(`\ufeff${texts.join('\n\n')}`, encoding);
+        const body = Buffer.from(`\ufeff${texts.join('\n\n')}`);
         expect(await cut(lines, body, size)).toEqual(texts);
         expect(await cut(concatenated, body, size)).toEqual(texts);
       }),

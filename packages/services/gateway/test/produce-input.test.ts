@@ -39,7 +39,7 @@ test.each([
   ['text/plain; charset=iso-8859-1', 'K\xf6ln', 'Köln'],
   ['text/plain;charset="Windows-1252"', '5 \x80', '5 €'],
   ['text/plain; charset=iso-8859-2', 'Pl\xf2', 'Plň'],
-  ['text/plain; charset=ISO-8859-1', 'K\xc3\xb6ln', 'Köln'],
+  ['text/plain; charset=UTF-16BE', '\xfe\xff\x00\xf6', 'ö'],
   [
     LINES,
     '{"topic":"t","partition":9,"offset":1,"timestamp":1798200000,"key":null,"value":{"base64":"eA=="},"headers":[]}',
@@ -60,6 +60,8 @@ test.each([
   [JSON_TYPE, '{"value":"a"}\n{"value":"b"}\n', '', 400, 'several JSON values: use application/x-ndjson'],
   [JSON_TYPE, '{"key":"a","value":"x","timestamp":1798200000}', '', 400, '1798200000 looks like seconds'],
   [JSON_TYPE, '{"value":"x"}', '?timestamp=1798200000', 400, '1798200000 looks like seconds'],
+  ['text/plain; charset=UTF-16', '\xfe\xff\x00a', '', 415, 'give utf-16le or utf-16be'],
+  [JSON_TYPE, '\xff\xfe{\x00}\x00', '', 400, 'the body is not UTF-8: send it in UTF-8'],
   ['text/plain; charset=ebcdic', '\xc1', '', 415, 'the charset "ebcdic" is unknown'],
 ])('gateway input: %s %j %s is rejected', async (type, body, query, status, message) => {
   expect(await post(type, body, query)).toEqual({ status, outcomes: [expect.stringContaining(message)], values: [] });

@@ -1,5 +1,4 @@
-import { isUtf8 } from 'node:buffer';
-import { byteOrderMark, quoted, windows1252Decode } from '@moldau/base';
+import { InputError, quoted, textIn, utf8Text } from '@moldau/base';
 import type { HttpContext } from './env.ts';
 import { HttpError } from './http-error.ts';
 import { parseJson } from './json/parse-json.ts';
@@ -14,37 +13,36 @@ export async function readBytes(c: HttpContext): Promise<Uint8Array> {
   return new Uint8Array(await c.req.raw.arrayBuffer());
 }
 
-/** Reads the body as UTF-8, or as UTF-16 if it has that byte order mark. @throws HttpError */
+/** Reads the body as UTF-8. @throws HttpError */
 export async function readText(c: HttpContext): Promise<string> {
   const bytes = await readBytes(c);
   try {
-    return new TextDecoder(byteOrderMark(bytes)?.encoding ?? 'utf-8', { fatal: true }).decode(bytes);
-  } catch (cause) {
-    throw new HttpError(400, 'INVALID_REQUEST', 'the body is not text: send it in UTF-8', { cause });
+    return utf8Text(bytes, 'the body');
+  } catch (error) {
+    throw encodingRejection(error);
   }
 }
 
-/**
- * Converts a body of text from the charset of its Content-Type. Without a charset it stays unchanged. So does valid UTF-8
- * under the name of Latin-1, which some HTTP libraries declare for every text.
- *
- * @throws HttpError
- */
+/** Converts a body of text from the charset of its Content-Type. Without a charset it stays unchanged. @throws HttpError */
 export function textInUtf8(c: HttpContext, bytes: Uint8Array): Uint8Array {
   const [, charset = 'utf-8'] = /;\s*charset\s*=\s*"?([^";\s]+)/i.exec(c.req.header('content-type') ?? '') ?? [];
+  if (/^utf-?8$/i.test(charset)) return bytes;
+  // Java and .NET send opposite orders under this name.
+  if (/^utf-16$/i.test(charset))
+    throw new HttpError(415, 'UNSUPPORTED_MEDIA_TYPE', 'the charset needs a byte order: give utf-16le or utf-16be');
   try {
-    const { encoding } = new TextDecoder(charset);
-    if (encoding === 'utf-8') return bytes;
-    if (encoding === 'windows-1252') return isUtf8(bytes) ? bytes : Buffer.from(windows1252Decode(bytes));
-    return Buffer.from(new TextDecoder(byteOrderMark(bytes)?.encoding ?? encoding, { fatal: true }).decode(bytes));
+    return Buffer.from(textIn(charset, bytes, 'the body'));
   } catch (cause) {
-    if (cause instanceof TypeError)
-      throw new HttpError(400, 'INVALID_REQUEST', `the body is not ${quoted(charset)}: send it in UTF-8`, { cause });
-    if (!(cause instanceof RangeError)) throw cause;
-    if (isUtf8(bytes)) return bytes;
+    if (!(cause instanceof RangeError)) throw encodingRejection(cause);
     const message = `the charset ${quoted(charset)} is unknown: send UTF-8, or bytes as application/octet-stream`;
     throw new HttpError(415, 'UNSUPPORTED_MEDIA_TYPE', message, { cause });
   }
+}
+
+/** Returns the response to a body that could not be decoded; any other error unchanged. */
+export function encodingRejection(error: unknown): unknown {
+  if (!(error instanceof InputError)) return error;
+  return new HttpError(400, 'INVALID_REQUEST', `${error.message}: send it in UTF-8`, { cause: error });
 }
 
 /**

@@ -1,4 +1,4 @@
-export { mediaType, readBytes, readJson, readText, textInUtf8 } from './body.ts';
+export { encodingRejection, mediaType, readBytes, readJson, readText, textInUtf8 } from './body.ts';
 export {
   type Config as ConnectorConfig,
   checkDestination,

@@ -119,8 +119,7 @@ export function explain(error: unknown): Explanation | undefined {
 
 function explanationOf(error: unknown): Explanation | undefined {
   if (error instanceof InputError) {
-    const more = error.kind === 'encoding' ? ', or give its encoding to produce, such as --encoding latin1' : '';
-    return { code: 'USAGE', message: error.message, hint: error.hint + more, exitCode: EXIT.usage };
+    return { code: 'USAGE', message: error.message, hint: error.hint, exitCode: EXIT.usage };
   }
   if (error instanceof CliError) {
     const { code, message, hint, exitCode } = error;

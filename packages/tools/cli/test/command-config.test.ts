@@ -22,7 +22,7 @@ test('command config: a file of the Java client, saved on Windows', async () => 
     `  username='žofie' /* the HMAC: */ password = "a/b;=\\\\101" tokenauth=true;`,
     'linger.ms=5',
   ];
-  expect(await read(Buffer.from(lines.join('\r\n'), 'utf16le'))).toEqual({
+  expect(await read(Buffer.from(lines.join('\r\n')))).toEqual({
     bootstrap: ['kafka://a:1', 'kafka://b:1'],
     namesRegistry: false,
     security: {
@@ -52,7 +52,7 @@ test.each([
   ['token.endpoint.url must begin with', `${SASL}OAUTHBEARER`],
   ['config.providers is not supported', 'config.providers=env'],
   ['there is no file', 'security.protocol=SSL\nssl.truststore.location=ca.pem'],
-  ['neither PEM nor PKCS12', 'security.protocol=SSL\nssl.truststore.certificates=sesame'],
+  ['neither PEM in UTF-8 nor PKCS12', 'security.protocol=SSL\nssl.truststore.certificates=sesame'],
   ['a key, but no certificate', 'security.protocol=SSL\nssl.keystore.key=sesame'],
   ['has more than 1048576 bytes', 'sesame'.repeat(200_000)],
 ])('command config: the error says "%s", and no secret', async (message, content) => {

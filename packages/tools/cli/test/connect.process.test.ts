@@ -86,7 +86,7 @@ test('connect: a file is copied through a topic, and again after the offsets are
   save('data/in.txt', 'a\nb\n');
   const sink = save(
     'out.properties',
-    Buffer.from('\ufeff# sink\r\nname=out\r\nconnector.class=FileSink\r\nfile=out.txt\r\ntopics=lines\r\n', 'utf16le'),
+    Buffer.from('\ufeff# sink\r\nname=out\r\nconnector.class=FileSink\r\nfile=out.txt\r\ntopics=lines\r\n'),
   );
   const apply = `apply -f ${save('in.json', SOURCE)} -f ${sink}`;
   expect(await items(`${apply} --dry-run`)).toContainEqual({

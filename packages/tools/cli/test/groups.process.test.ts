@@ -189,11 +189,11 @@ describe('group seek', () => {
       'the output of kafka-consumer-groups',
       'GROUP  TOPIC   PARTITION  NEW-OFFSET\nidle   orders  0          2\nidle   orders  1          0\n',
     ],
-    ['a spreadsheet, in UTF-16', '\ufefftopic;partition;offset\r\n"orders";0;2;\r\n;;\r\norders;1;0\r\n'],
+    ['a spreadsheet', '\ufefftopic;partition;offset\r\n"orders";0;2;\r\n;;\r\norders;1;0\r\n'],
   ])('--to-file: reads %s', async (_, text) => {
     const cluster = await withGroups();
     const file = join(await folderOfTest(), 'places');
-    await writeFile(file, text, text.startsWith('\ufeff') ? 'utf16le' : 'utf8');
+    await writeFile(file, text);
     expect(await cluster.run(['group', 'seek', 'idle', '--to-file', file, '-y'])).toMatchObject({ code: 0 });
     expect(await offsetsOf(cluster, 'idle')).toEqual({ 'orders/0': 2, 'orders/1': 0 });
   });

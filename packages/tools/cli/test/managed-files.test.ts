@@ -126,10 +126,9 @@ test.each([
   expect(await moldau(content)).toMatchObject({ client: undefined, err: expect.stringContaining(message) });
 });
 
-test('managed files: CRLF and a byte order mark change nothing, in UTF-8 and UTF-16', async () => {
+test('managed files: CRLF and a byte order mark change nothing', async () => {
   const text = `\ufeff${SERVERS}${JAVA_OAUTH}`.replaceAll('\n', '\r\n');
-  for (const bytes of [Buffer.from(text), Buffer.from(text, 'utf16le'), Buffer.from(text, 'utf16le').swap16()])
-    expect(await moldau(bytes)).toMatchObject({ warnings: [], client: { sasl: EXTENSIONS } });
+  expect(await moldau(Buffer.from(text))).toMatchObject({ warnings: [], client: { sasl: EXTENSIONS } });
 });
 
 /** Starts a registry without schemas, which also gives out tokens. */

@@ -29,7 +29,9 @@ describe('produce reads', () => {
   test.each<[string, string, object[]]>([
     ['--encoding latin1', 'Preis 5 \x80 \x96 \x93gut\x94\r\n', [{ value: 'Preis 5 € – “gut”' }]],
     ['--encoding windows-1252', '\x80', [{ value: '€' }]],
-    ['--encoding latin1', '\xef\xbb\xbfK\xc3\xb6ln', [{ value: 'Köln' }]],
+    ['--encoding utf-8', '\xef\xbb\xbfK\xc3\xb6ln', [{ value: 'Köln' }]],
+    ['', '\xef\xbb\xbfa', [{ value: '\ufeffa' }]],
+    ['--input csv', '\xef\xbb\xbfa\n1', [{ value: '{"a":"1"}' }]],
     ['', 'a\rb\rc\r', [{ value: 'a' }, { value: 'b' }, { value: 'c' }]],
     ['', 'a\rb\n', [{ value: 'a\rb' }]],
     ['--input jsonl', '{"key":"a","value":{"total":12}}', [{ key: 'a', value: '{"total":12}' }]],

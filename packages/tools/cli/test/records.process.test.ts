@@ -363,7 +363,7 @@ describe('produce: input files', () => {
     ],
     [
       'utf16.txt',
-      ['-K', '\\t'],
+      ['-K', '\\t', '--encoding', 'utf-16le'],
       [
         ['a', 'one'],
         ['b', 'two'],
@@ -397,7 +397,7 @@ describe('produce: input files', () => {
     expect(await cluster.records('orders')).toEqual(await cluster.records('prices'));
   });
 
-  test('a short first line is sent at once; a byte order mark is recognized only at the start', async () => {
+  test('a short first line is sent at once; bytes that are no text stay unchanged', async () => {
     const stdin = new PassThrough();
     const cluster = await RealCluster.start();
     const running = cluster.run(['produce', 'prices'], { stdin });

@@ -106,7 +106,6 @@ describe('moldau schema', () => {
 
   test.for<[string, string | Uint8Array, string]>([
     ['marked.avsc', `\ufeff${order().replaceAll('\n', '\r\n')}`, 'AVRO'],
-    ['wide.json', Buffer.from(`\ufeff${order()}`, 'utf16le'), 'AVRO'],
     ['list.json', '{"type":"array","items":"long"}', 'AVRO'],
     ['object.json', '{"type":"object","properties":{"schema":{"type":"string"}}}', 'JSON'],
     ['plain.txt', '// An order.\r\nsyntax = "proto3";\r\nmessage Order {}\r\n', 'PROTOBUF'],

@@ -1,12 +1,13 @@
 import path from 'node:path';
-import { savedText } from '@moldau/base';
 import { expect, test } from 'vitest';
 import { readSmallText } from '../src/input/small-file.ts';
 
-const read = (name: string): Promise<string> => readSmallText(path.join(import.meta.dirname, 'field', name), savedText);
+const read = (name: string): Promise<string> => readSmallText(path.join(import.meta.dirname, 'field', name));
 
-test('text files: UTF-16 and byte order marks are read, other encodings are rejected with the line', async () => {
-  expect(await read('utf16.txt')).toMatch(/^a\tone\r?\nb\ttwo\s*$/);
+test('text files: a byte order mark is dropped, and other encodings are rejected with the remedy', async () => {
   expect(await read('bom.jsonl')).toMatch(/^\{/);
-  await expect(read('latin1.jsonl')).rejects.toThrow('latin1.jsonl: line 1 is not UTF-8');
+  for (const name of ['utf16.txt', 'latin1.jsonl']) {
+    const rejection = { message: expect.stringContaining(`${name} is not UTF-8`), hint: 'save it as UTF-8' };
+    await expect(read(name)).rejects.toMatchObject(rejection);
+  }
 });

@@ -64,15 +64,15 @@ async function entriesOf(bytes: Uint8Array, { storePassword, keyPassword }: Stor
   if (buffer[0] === DER_SEQUENCE && (buffer[1] ?? 0) >= DER_LONG_LENGTH) {
     return await readPkcs12(buffer, storePassword ?? keyPassword ?? '');
   }
-  // PEM is ASCII, so this also reads UTF-16. A byte order mark is outside the blocks.
-  return readPem(buffer.toString('latin1').replaceAll('\0', ''), keyPassword ?? storePassword);
+  // The blocks of PEM are ASCII, and the bytes between them do not count.
+  return readPem(buffer.toString('latin1'), keyPassword ?? storePassword);
 }
 
 function readPem(text: string, passphrase: string | undefined): Entries {
   const keys: KeyObject[] = [];
   const certificates: X509Certificate[] = [];
   const blocks = text.split('-----BEGIN ').slice(1);
-  if (blocks.length === 0) throw new KeyStoreError('it is neither PEM nor PKCS12');
+  if (blocks.length === 0) throw new KeyStoreError('it is neither PEM in UTF-8 nor PKCS12');
   for (const block of blocks) {
     const [, label, body] = /^([A-Z\d ]{1,40})-----(.*?)-----END \1-----/s.exec(block) ?? [];
     if (label === undefined || body === undefined) throw new KeyStoreError('it ends within a PEM block');

@@ -51,7 +51,7 @@ export const jsonConverter: ConverterPlugin = defineConverter({
     return {
       encode: (data) =>
         data.value === null && data.schema === undefined ? null : utf8Encode(withJavaEscapes(write(data))),
-      decode: (bytes) => (bytes === null ? { value: null } : read(utf8Text(bytes).replace(/^\uFEFF/, ''))),
+      decode: (bytes) => (bytes === null ? { value: null } : read(utf8Text(bytes, true))),
     };
   },
 });

@@ -20,10 +20,12 @@ export function textOf({ value, schema }: Data): string {
   return { date, time, timestamp }[kind];
 }
 
-/** Decodes UTF-8. It throws `DataError` rather than replace a character. */
-export function utf8Text(bytes: Uint8Array): string {
+const WITHOUT_MARK = new TextDecoder('utf-8', { fatal: true });
+
+/** Decodes UTF-8, by default with its byte order mark. It throws `DataError` rather than replace a character. */
+export function utf8Text(bytes: Uint8Array, dropsMark = false): string {
   try {
-    return utf8Decode(bytes);
+    return dropsMark ? WITHOUT_MARK.decode(bytes) : utf8Decode(bytes);
   } catch (error) {
     throw error instanceof TypeError
       ? new DataError('The bytes are not UTF-8. ByteArrayConverter passes on any bytes.')

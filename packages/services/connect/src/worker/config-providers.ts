@@ -1,9 +1,8 @@
 /** Replaces `${env:NAME}`, `${file:PATH}` and `${file:PATH:KEY}` in configurations, so that secrets need not be stored. */
 import { readFile, stat } from 'node:fs/promises';
 import process from 'node:process';
-import { readProperties } from '@moldau/base';
+import { readProperties, utf8Text } from '@moldau/base';
 import { PLATFORM, type Platform } from '@moldau/host/platform';
-import { propertiesText } from '@moldau/settings';
 import { allowedPath } from '../sdk/allowed-path.ts';
 import type { ConfigProblems, RawConfig } from '../sdk/config.ts';
 import { isSealed } from '../storage/secret-cipher.ts';
@@ -85,7 +84,11 @@ async function fromFile(what: string, platform: Platform, allowed: readonly stri
     const file = allowedPath(allowed, path);
     problem = `The worker cannot read ${path} as a file of at most ${FILE_BYTES_MAX} bytes.`;
     const facts = await stat(file);
-    if (facts.isFile() && facts.size <= FILE_BYTES_MAX) text = propertiesText(await readFile(file));
+    if (facts.isFile() && facts.size <= FILE_BYTES_MAX) {
+      const bytes = await readFile(file);
+      problem = `The file ${path} is not UTF-8. Save it as UTF-8.`;
+      text = utf8Text(bytes);
+    }
     if (text !== undefined && key !== '') {
       problem = `The file ${path} has no property ${key}.`;
       text = readProperties(text, path).findLast(({ name }) => name === key)?.value;

@@ -11,11 +11,14 @@ beforeEach(() => {
   return () => rmSync(folder, { recursive: true });
 });
 
-test.each(['utf8', 'utf16le'] as const)('file provider: reads %s as PowerShell writes it', async (encoding) => {
+test('file provider: reads UTF-8 as PowerShell writes it, and rejects UTF-16', async () => {
   const file = path.join(folder, 'secrets');
-  writeFileSync(file, '\ufeffpassword=heslo ž\r\n', encoding);
+  writeFileSync(file, '\ufeffpassword=heslo ž\r\n');
   const { config } = await resolveConfig({ secret: `\${file:${file}:password}` }, { file: [folder] });
   expect(config).toEqual({ secret: 'heslo ž' });
+  writeFileSync(file, '\ufeffheslo', 'utf16le');
+  const { problems } = await resolveConfig({ secret: `\${file:${file}}` }, { file: [folder] });
+  expect(problems).toEqual({ secret: `The file ${file} is not UTF-8. Save it as UTF-8.` });
 });
 
 test('file provider: a path in another case is allowed exactly where it names the same file', async () => {

@@ -1,7 +1,6 @@
 import { constants } from 'node:fs';
 import type { FileHandle } from 'node:fs/promises';
 import { dirname } from 'node:path';
-import { byteOrderMark } from '@moldau/base';
 import {
   allowedPath,
   type ConfigOf,
@@ -17,7 +16,7 @@ import {
   textOf,
 } from '@moldau/connect';
 import { syncDirectory } from '@moldau/host';
-import { openRegular, readAt, successorOf } from './open-file.ts';
+import { beginsAs, openRegular, readAt, successorOf } from './open-file.ts';
 
 const CONFIG = {
   file: field.string({ doc: 'The file, in a directory that the worker allows. Its folder must exist.' }),
@@ -98,8 +97,8 @@ class FileTask implements SinkTask {
 async function openForLines(path: string): Promise<FileHandle> {
   const handle = await openRegular(path, constants.O_RDWR | constants.O_APPEND | constants.O_CREAT);
   try {
-    if (byteOrderMark(await readAt(handle, 0, Buffer.alloc(2))) !== undefined)
-      throw new Error(`${JSON.stringify(path)} is UTF-16, and this connector writes UTF-8. Choose another file.`);
+    if (!(await beginsAs('utf-8', handle)))
+      throw new Error(`${JSON.stringify(path)} is not UTF-8, which this connector writes. Choose another file.`);
     const [last] = await readAt(handle, Math.max(0, (await handle.stat()).size - 1), Buffer.alloc(1));
     // A crash may have cut the last line. It must not spoil the next one.
     if (last !== undefined && last !== 0x0a) await handle.write('\n');

@@ -1,7 +1,7 @@
 import type { Stats } from 'node:fs';
 import type { FileHandle } from 'node:fs/promises';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { byteOrderMark, ENCODINGS, type Encoding } from '@moldau/base';
+import { ENCODINGS, type Encoding } from '@moldau/base';
 import {
   allowedPath,
   type ConfigOf,
@@ -19,7 +19,7 @@ import { ACCEPTED_GAPS, gapAt, stopAtGaps } from '../services/gap.ts';
 import { type FileOffset, findContinuation, HASHED_BYTES, hashBefore, openAt, readFrom } from './file-offset.ts';
 import { inodeOf } from './inode.ts';
 import { decodeLine, linesOf } from './lines.ts';
-import { readAt, successorOf } from './open-file.ts';
+import { beginsAs, successorOf } from './open-file.ts';
 import { rotatedAfter } from './rotated-files.ts';
 
 /** About what a topic accepts by default. */
@@ -43,7 +43,7 @@ const CONFIG = {
     default: 'lines',
   }),
   encoding: field.choice(ENCODINGS, {
-    doc: 'Encoding of a file without a byte order mark. `latin1` is read as `windows-1252`.',
+    doc: 'Encoding of the file. `latin1` is read as `windows-1252`.',
     default: 'utf-8',
   }),
   'partial.line.ms': field.int({
@@ -122,7 +122,7 @@ async function* follow(
   handle: FileHandle,
   first: FileOffset,
 ): AsyncGenerator<SourceBatch, FileOffset> {
-  const { file, 'partial.line.ms': partialMs } = context.config;
+  const { file, encoding, 'partial.line.ms': partialMs } = context.config;
   const buffer = Buffer.allocUnsafeSlow(READ_BYTES);
   const inode = inodeOf(await handle.stat({ bigint: true }));
   let offset = first;
@@ -137,9 +137,13 @@ async function* follow(
     if (isFinal && nlink === 0 && (await continuesAtOffset(path, offset))) return offset;
     if (size !== still.size) still = { size, sinceMs: performance.now(), isWarned: false };
     const stillMs = performance.now() - still.sinceMs;
-    const encoding = byteOrderMark(await readAt(handle, 0, Buffer.alloc(3)))?.encoding ?? context.config.encoding;
     const read = await readFrom(handle, offset, buffer);
     if (read === undefined) return offset;
+    // Skipping every line of such a file as a bad one could leave the offset within a character.
+    if (!(await beginsAs(encoding, handle)))
+      throw new Error(
+        `The file ${JSON.stringify(file)} is not ${encoding}. Set \`encoding\`, such as utf-16le or latin1.`,
+      );
     const before = offset;
     const isAtEnd = read.bytes.length < READ_BYTES;
     const takesPartial =

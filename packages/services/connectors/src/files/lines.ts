@@ -1,16 +1,10 @@
 /** Finds and decodes the lines in the bytes of a text file. */
 
-import { isAscii, isUtf8 } from 'node:buffer';
-import { type Encoding, windows1252Decode } from '@moldau/base';
+import { type Encoding, InputError, textIn } from '@moldau/base';
 import { DataError } from '@moldau/connect';
 
 const LINE_FEED = 10;
 const CARRIAGE_RETURN = 13;
-const DECODERS = {
-  'utf-8': new TextDecoder('utf-8', { fatal: true }),
-  'utf-16le': new TextDecoder('utf-16le', { fatal: true }),
-  'utf-16be': new TextDecoder('utf-16be', { fatal: true }),
-};
 
 /** The text of a line is `[start, end)`. The next line starts at `next`, which equals `end` if there is no line end yet. */
 export interface Line {
@@ -50,25 +44,12 @@ export function* linesOf(bytes: Buffer, from: number, encoding: Encoding): Itera
 
 /** Returns the text of a line without a byte order mark. It throws `DataError` rather than return other characters. */
 export function decodeLine(bytes: Buffer, encoding: Encoding): string {
-  const text =
-    encoding === 'latin1' || encoding === 'windows-1252'
-      ? decodeLatin1(bytes, encoding)
-      : decodeUnicode(bytes, encoding);
-  if (text.includes('\0'))
-    throw new DataError('It has a zero byte. For UTF-16 without a byte order mark, set `encoding`.');
-  return text;
-}
-
-function decodeLatin1(bytes: Buffer, encoding: Encoding): string {
-  if (!isAscii(bytes) && isUtf8(bytes)) throw new DataError(`It is UTF-8, but \`encoding\` is ${encoding}.`);
-  return windows1252Decode(bytes);
-}
-
-function decodeUnicode(bytes: Buffer, encoding: keyof typeof DECODERS): string {
   try {
-    return DECODERS[encoding].decode(bytes);
+    const text = textIn(encoding, bytes);
+    if (text.includes('\0')) throw new DataError('It has a zero byte. For UTF-16, set `encoding`.');
+    return text;
   } catch (error) {
-    throw error instanceof TypeError
+    throw error instanceof InputError
       ? new DataError(`It is not ${encoding}. Set \`encoding\`, for example to latin1.`)
       : error;
   }

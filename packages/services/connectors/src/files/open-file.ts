@@ -1,5 +1,6 @@
 import { type BigIntStats, constants } from 'node:fs';
 import { type FileHandle, lstat, open, stat } from 'node:fs/promises';
+import { type Encoding, InputError, textChunks } from '@moldau/base';
 
 /** Opens a regular file at a path from `allowedPath`. It follows no link made since then, and does not hang on a pipe. A new file is private. */
 export async function openRegular(path: string, flags: number): Promise<FileHandle> {
@@ -36,4 +37,15 @@ export function exactStats(path: string): Promise<BigIntStats | undefined> {
 /** Fills the start of a buffer from a position, and returns that part. */
 export async function readAt(handle: FileHandle, position: number, buffer: Buffer): Promise<Buffer> {
   return buffer.subarray(0, (await handle.read(buffer, 0, buffer.length, position)).bytesRead);
+}
+
+/** Whether the first bytes of a file can begin a text in this encoding. */
+export async function beginsAs(encoding: Encoding, handle: FileHandle): Promise<boolean> {
+  try {
+    await textChunks([await readAt(handle, 0, Buffer.alloc(2))], encoding, 'the file').next();
+    return true;
+  } catch (error) {
+    if (error instanceof InputError) return false;
+    throw error;
+  }
 }

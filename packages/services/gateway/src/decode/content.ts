@@ -3,7 +3,7 @@
  * bytes of a masked part do not get past this file. So no filter and no format can show masked data.
  */
 import { isUtf8 } from 'node:buffer';
-import { MalformedBytesError } from '@moldau/base';
+import { MalformedBytesError, utf8Text } from '@moldau/base';
 import { stringifyJson } from '@moldau/http';
 import { readMessageIndexes } from '@moldau/registry-client';
 import { MisfitError, type Schema, type SchemaType } from '@moldau/schemas';
@@ -85,7 +85,7 @@ export function bufferOf(bytes: Uint8Array): Buffer {
 /** Returns the text without a byte order mark, if it is valid JSON. */
 export function jsonTextOf(bytes: Uint8Array): string | undefined {
   if (!isUtf8(bytes)) return undefined;
-  const text = withoutMark(textOf(bytes));
+  const text = utf8Text(bytes);
   try {
     JSON.parse(text);
     return text;
@@ -93,10 +93,6 @@ export function jsonTextOf(bytes: Uint8Array): string | undefined {
     if (error instanceof SyntaxError) return undefined;
     throw error;
   }
-}
-
-export function withoutMark(text: string): string {
-  return text.startsWith('\ufeff') ? text.slice(1) : text;
 }
 
 /** Whether a text begins as an object or an array does. `42` and `true` are more likely text than JSON. */

@@ -1,30 +1,19 @@
 /** Cuts a body into the texts of its records. A value is stored with the characters that were sent. */
-import { byteOrderMark, inUtf8, lines, utf8Text } from '@moldau/base';
-import { HttpError } from '@moldau/http';
+import { isUtf8 } from 'node:buffer';
+import { lines, textChunks, utf8Text } from '@moldau/base';
+import { encodingRejection, HttpError } from '@moldau/http';
 
 /** As much as a body that is read whole. The topic's `max.message.bytes` is usually less. */
 const RECORD_LENGTH_MAX = 8 * 1024 * 1024;
 const SPACE = 32;
 
-/** Decodes UTF-8, or UTF-16 with its byte order mark. @throws HttpError */
-export async function* textChunks(chunks: AsyncIterable<Uint8Array> | Iterable<Uint8Array>): AsyncGenerator<string> {
-  let decoder: InstanceType<typeof TextDecoder> | undefined;
-  let start: Uint8Array = new Uint8Array();
-  const decode = (bytes: Uint8Array, stream: boolean): string => {
-    decoder ??= new TextDecoder(byteOrderMark(bytes)?.encoding ?? 'utf-8', { fatal: true });
-    try {
-      return decoder.decode(bytes, { stream });
-    } catch (cause) {
-      throw new HttpError(400, 'INVALID_REQUEST', 'the body is not text: send it in UTF-8', { cause });
-    }
-  };
-  for await (const chunk of chunks) {
-    const bytes = start.length === 0 ? chunk : Buffer.concat([start, chunk]);
-    const isTooShort = decoder === undefined && bytes.length < 2;
-    start = isTooShort ? bytes : new Uint8Array();
-    if (!isTooShort) yield decode(bytes, true);
+/** Decodes a body in UTF-8 as it arrives. @throws HttpError */
+export async function* bodyChunks(chunks: AsyncIterable<Uint8Array> | Iterable<Uint8Array>): AsyncGenerator<string> {
+  try {
+    yield* textChunks(chunks, 'utf-8', 'the body');
+  } catch (error) {
+    throw encodingRejection(error);
   }
-  yield decode(start, false);
 }
 
 /** The text of a record. Reading it may fail for this record alone. */
@@ -35,15 +24,20 @@ export interface RecordText {
   read(): string;
 }
 
-/** Yields the lines that are not blank. The body is UTF-8, or UTF-16 with its byte order mark. @throws InputError */
+/** Yields the lines that are not blank. @throws InputError */
 export async function* recordLines(
   chunks: AsyncIterable<Uint8Array> | Iterable<Uint8Array>,
 ): AsyncGenerator<RecordText> {
   let lineNumber = 0;
-  for await (const line of lines(inUtf8(chunks), RECORD_LENGTH_MAX)) {
+  for await (const line of lines(chunks, RECORD_LENGTH_MAX)) {
     lineNumber++;
-    if (line.some((byte) => byte > SPACE)) yield { lineNumber, read: () => utf8Text(line) };
+    if (!isBlank(line)) yield { lineNumber, read: () => utf8Text(line) };
   }
+}
+
+/** A line that is only a byte order mark is blank too. */
+function isBlank(line: Uint8Array): boolean {
+  return line.every((byte) => byte <= SPACE) || (line.length === 3 && isUtf8(line) && utf8Text(line) === '');
 }
 
 /** Yields objects that follow one another, each as soon as its last bracket has come. @throws HttpError */

@@ -20,7 +20,7 @@ import { parseRequestPart, type Route, route, type Scope } from '../app/route.ts
 import type { Slots } from '../app/slots.ts';
 import type { Idempotency } from '../idempotency/idempotency.ts';
 import { type DraftFactory, deliveries, untilInterrupted } from './deliveries.ts';
-import { concatenatedObjects, type RecordText, recordLines, textChunks } from './json-texts.ts';
+import { bodyChunks, concatenatedObjects, type RecordText, recordLines } from './json-texts.ts';
 import { PlainRecords } from './plain-records.ts';
 import { SchemaEncoder } from './schema-encoder.ts';
 import {
@@ -186,7 +186,7 @@ function produceTyped(request: TypedRequest, draftOf: TypedDrafts, { uploads }: 
   const { c, params, signal } = request;
   if (c.req.header('content-length') === undefined || Number(c.req.header('content-length')) > 65_536)
     uploads.take(signal);
-  const drafts = mapAsync(concatenatedObjects(textChunks(streamedBody(request))), draftOf);
+  const drafts = mapAsync(concatenatedObjects(bodyChunks(streamedBody(request))), draftOf);
   return textStream(mapAsync(deliveries(request, params.topic_name, drafts), linesOf), { type: 'application/json' });
 }
 
@@ -265,7 +265,7 @@ async function recordTexts(
 ): Promise<{ texts: RecordText[]; isList: boolean }> {
   let text = '';
   if (kind === 'json') {
-    for await (const chunk of textChunks([body])) text += chunk;
+    for await (const chunk of bodyChunks([body])) text += chunk;
     if (!Array.isArray(parseBody(text))) return { texts: [{ read: () => text }], isList: false };
   }
   const texts: RecordText[] = [];

@@ -1,6 +1,6 @@
 /** Files of JSON or YAML. A message names a place and quotes nothing, because a file may have passwords. */
 import path from 'node:path';
-import { isShallow, JSON_DEPTH_MAX, type Json, JsonError, type JsonNumbers, parseJson, savedText } from '@moldau/base';
+import { isShallow, JSON_DEPTH_MAX, type Json, JsonError, type JsonNumbers, parseJson } from '@moldau/base';
 import { usageError } from '../cli-error.ts';
 import { readSmallText } from './small-file.ts';
 
@@ -16,7 +16,7 @@ export function isJson(text: string, file: string): boolean {
 
 /** Reads the documents of a file: one of JSON, or any number of YAML. @throws CliError */
 export async function readDocuments(directory: string, file: string): Promise<readonly unknown[]> {
-  return await documentsOf(await readSmallText(path.resolve(directory, file), savedText), file);
+  return await documentsOf(await readSmallText(path.resolve(directory, file)), file);
 }
 
 /** Like {@link readDocuments}, for the text of the file. */

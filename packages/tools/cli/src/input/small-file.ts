@@ -1,6 +1,6 @@
 import { createReadStream } from 'node:fs';
-import { MalformedBytesError, readUpTo } from '@moldau/base';
-import { PROPERTIES_BYTES_MAX, propertiesText } from '@moldau/settings';
+import { readUpTo, utf8Text } from '@moldau/base';
+import { PROPERTIES_BYTES_MAX } from '@moldau/settings';
 import { usageError } from '../cli-error.ts';
 
 /** Reads a file of settings or certificates, which may be a pipe. @throws CliError */
@@ -13,22 +13,9 @@ export async function readSmallFile(file: string, bytesMax: number = PROPERTIES_
   }
 }
 
-/** Reads such a file as text, by default in the encodings that a node accepts for its settings. @throws CliError */
-export async function readSmallText(
-  file: string,
-  decode: (bytes: Uint8Array) => string = propertiesText,
-  bytesMax: number = PROPERTIES_BYTES_MAX,
-): Promise<string> {
-  return decodedText(file, await readSmallFile(file, bytesMax), decode);
-}
-
-/** `what` names the source of the bytes. @throws CliError */
-export function decodedText(what: string, bytes: Uint8Array, decode: (bytes: Uint8Array) => string): string {
-  try {
-    return decode(bytes);
-  } catch (error) {
-    throw error instanceof MalformedBytesError ? usageError(`${what}: ${error.message}`) : error;
-  }
+/** Reads such a file as UTF-8. @throws CliError, InputError */
+export async function readSmallText(file: string, bytesMax: number = PROPERTIES_BYTES_MAX): Promise<string> {
+  return utf8Text(await readSmallFile(file, bytesMax), file);
 }
 
 /** Reads a stream to its end. @throws CliError as soon as it has more bytes */

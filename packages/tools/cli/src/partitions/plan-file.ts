@@ -2,7 +2,7 @@
 
 import { statSync } from 'node:fs';
 import path from 'node:path';
-import { INT32_MAX, savedText } from '@moldau/base';
+import { INT32_MAX } from '@moldau/base';
 import type { PartitionName } from '@moldau/client';
 import { list, readShape, wholeNumber } from '@moldau/shapes';
 import { z } from 'zod';
@@ -80,7 +80,7 @@ export async function readDeletions(
 }
 
 async function readFile<T>(context: Context, file: string, shape: z.ZodType<T>): Promise<T> {
-  const text = await readSmallText(path.resolve(context.io.directory, file), savedText, FILE_BYTES_MAX);
+  const text = await readSmallText(path.resolve(context.io.directory, file), FILE_BYTES_MAX);
   const [whole = '', proposed] = text.split(PROPOSED);
   if (proposed !== undefined) context.note(`${file} has the current and the proposed plan: the proposed one is used`);
   const [, rollback] = proposed === undefined ? (ROLLBACK.exec(whole) ?? []) : [];

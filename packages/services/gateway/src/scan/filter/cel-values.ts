@@ -1,5 +1,5 @@
 import { HttpError, parseJson } from '@moldau/http';
-import { type Content, isDocument, plainTextOf, withoutMark } from '../../decode/content.ts';
+import { type Content, isDocument, plainTextOf } from '../../decode/content.ts';
 import { HIDDEN_TEXT } from '../../decode/mask-json.ts';
 import { FilterFailure } from './filter-record.ts';
 
@@ -10,7 +10,7 @@ export function celValue(content: Content | null): unknown {
   const plain = celText(content);
   if (typeof plain !== 'string' || !isDocument(plain)) return plain;
   try {
-    return parseForCel(withoutMark(plain));
+    return parseForCel(plain.trimStart());
   } catch (error) {
     if (error instanceof SyntaxError) return plain;
     throw error;

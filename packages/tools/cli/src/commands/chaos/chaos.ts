@@ -1,5 +1,4 @@
 import path from 'node:path';
-import { savedText } from '@moldau/base';
 import {
   allFaults,
   builtInScenarios,
@@ -68,7 +67,7 @@ export async function listScenarios(context: Context): Promise<number> {
 /** @throws DevError */
 export async function runScenario(context: Context, name: string, options: ChaosRunOptions): Promise<number> {
   const found = await findScenario(name, context.io.directory, async (file) =>
-    asJsonText(await readSmallText(file, savedText), file),
+    asJsonText(await readSmallText(file), file),
   );
   const wanted = {
     ...found,

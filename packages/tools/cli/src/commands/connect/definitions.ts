@@ -1,13 +1,11 @@
 /** Reads the files that define connectors, in the forms that Kafka's REST API, its standalone worker and Strimzi take. */
 
 import path from 'node:path';
-import { savedText } from '@moldau/base';
-import { propertiesText } from '@moldau/settings';
 import { usageError } from '../../cli-error.ts';
 import type { Context } from '../../context.ts';
 import { documentsOf, isJson, isYamlName } from '../../input/documents.ts';
 import { propertiesOf } from '../../input/properties.ts';
-import { decodedText, readSmallFile } from '../../input/small-file.ts';
+import { readSmallText } from '../../input/small-file.ts';
 import { connectorOfResource, isResource, itemsOf } from '../../input/strimzi.ts';
 import { isObject, valueIn } from './rest-client.ts';
 
@@ -27,11 +25,10 @@ export async function readDefinitions(context: Context, files: readonly string[]
   const note = (text: string): void => context.note(text);
   const definitions = new Map<string, Definition>();
   for (const file of files) {
-    const bytes = await readSmallFile(path.resolve(context.io.directory, file));
-    const text = decodedText(file, bytes, propertiesText);
+    const text = await readSmallText(path.resolve(context.io.directory, file));
     const isDocument = isJson(text, file) || isYamlName(file) || (!/\.properties$/i.test(file) && YAML_LINE.test(text));
     const items = isDocument
-      ? (await documentsOf(decodedText(file, bytes, savedText), file)).flat().flatMap(itemsOf)
+      ? (await documentsOf(text, file)).flat().flatMap(itemsOf)
       : [propertiesOf(text, file, note)];
     if (items.length === 0) note(`${file} has no connectors`);
     for (const [index, item] of items.entries()) {

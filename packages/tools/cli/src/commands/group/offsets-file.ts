@@ -2,7 +2,7 @@
 import { createReadStream } from 'node:fs';
 import path from 'node:path';
 import type { WantedSeek } from '@moldau/admin-plans';
-import { counted, inUtf8, lines, quoted, shortened, utf8Text } from '@moldau/base';
+import { counted, lines, quoted, shortened, utf8Text } from '@moldau/base';
 import { type CliError, usageError } from '../../cli-error.ts';
 import type { Context } from '../../context.ts';
 import { atLine } from '../../input/at-line.ts';
@@ -99,7 +99,7 @@ function headerOf(cells: readonly string[]): Columns | undefined {
 async function* rows(absolute: string, file: string): AsyncIterable<Row> {
   let lineNumber = 0;
   let header = '';
-  for await (const line of lines(inUtf8(createReadStream(absolute)), ROW_BYTES_MAX)) {
+  for await (const line of lines(createReadStream(absolute), ROW_BYTES_MAX)) {
     lineNumber++;
     const text = utf8Text(line, `line ${lineNumber}`).trim();
     if (/^GROUP +TOPIC /.test(text)) header = text;

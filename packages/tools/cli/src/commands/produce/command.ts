@@ -15,11 +15,7 @@ export function addProduce(program: CliCommand): void {
         .choices(['lines', 'jsonl', 'csv'])
         .default('lines'),
     )
-    .addOption(
-      new Option('--encoding <name>', 'encoding of an input without a byte order mark; default: UTF-8').choices(
-        ENCODINGS,
-      ),
-    )
+    .addOption(new Option('--encoding <name>', 'convert the input from this encoding to UTF-8').choices(ENCODINGS))
     .option('-k, --key <key>', 'use this key for all records')
     .option('-K, --key-separator <text>', 'text between key and value in each line (\\t is a tab)')
     .option('--separator <text>', 'CSV: text between cells; default: the tab, ; , or | of the first line')

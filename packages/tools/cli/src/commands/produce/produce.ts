@@ -112,6 +112,7 @@ interface SendContext {
 async function sendLines(sending: SendContext): Promise<Explanation | undefined> {
   const { context, options, ended, maker, enqueue, ready, progress } = sending;
   const { stdin } = context.io;
+  const { encoding } = options;
   const lineBytesMax = options.input === 'jsonl' ? JSON_LINE_BYTES_MAX : LINE_BYTES_MAX;
   const stop = (): void => void stdin.destroy();
   if (ended.aborted) stop();
@@ -137,7 +138,7 @@ async function sendLines(sending: SendContext): Promise<Explanation | undefined>
   let lineNumber = 0;
   const where = (): string => `line ${lineNumber}`;
   try {
-    for await (const line of lines(inUtf8(chunks(), options.encoding), lineBytesMax)) {
+    for await (const line of lines(encoding === undefined ? chunks() : inUtf8(chunks(), encoding), lineBytesMax)) {
       lineNumber++;
       const record = atLine(where, () => maker.recordOf(line));
       if (record === undefined) continue;

@@ -69,7 +69,7 @@ function ofJson(common: Common, note: Note): RecordMaker['recordOf'] {
     ignored.add(field);
   };
   return (line) => {
-    const text = utf8Text(line);
+    const text = textOf(line);
     if (text.trim() === '') return undefined;
     try {
       const { key, value, headers, partition, timestamp } = jsonRecordOf(parsePlainJson(text), text, { onIgnored });
@@ -95,7 +95,7 @@ function ofJson(common: Common, note: Note): RecordMaker['recordOf'] {
 function ofCsv(rows: CsvRows, { key, headers, partition }: Common): RecordMaker {
   return {
     recordOf: (line) => {
-      const row = rows.read(utf8Text(line));
+      const row = rows.read(textOf(line));
       return (
         row && {
           key: row.key === undefined ? key : Buffer.from(row.key),
@@ -108,4 +108,13 @@ function ofCsv(rows: CsvRows, { key, headers, partition }: Common): RecordMaker 
     isDoubtful: () => rows.isDoubtful,
     end: () => rows.end(),
   };
+}
+
+function textOf(line: Uint8Array): string {
+  try {
+    return utf8Text(line);
+  } catch (error) {
+    if (!(error instanceof InputError)) throw error;
+    throw usageError(error.message, `${error.hint}, or give its encoding, such as --encoding latin1 or utf-16le`);
+  }
 }

@@ -1,5 +1,5 @@
 import path from 'node:path';
-import { inUtf8, savedText, withoutComments } from '@moldau/base';
+import { utf8Text, withoutComments } from '@moldau/base';
 import {
   contextOf,
   qualified,
@@ -12,11 +12,11 @@ import {
 import { usageError } from '../../cli-error.ts';
 import type { Context } from '../../context.ts';
 import { asJsonText } from '../../input/documents.ts';
-import { decodedText, inputUpTo, readSmallText } from '../../input/small-file.ts';
+import { inputUpTo, readSmallText } from '../../input/small-file.ts';
 import { isObject, jsonOf } from '../connect/rest-client.ts';
 import { versionOf } from './connection.ts';
 
-/** The largest schema, in UTF-16. */
+/** Twice the largest schema, which a file may have as a string of JSON. */
 const FILE_BYTES_MAX = 8 * 1024 * 1024;
 const BY_EXTENSION: ReadonlyMap<string, SchemaType> = new Map([
   ['.avsc', 'AVRO'],
@@ -83,9 +83,8 @@ export function schemaOfText(text: string, file = '', given?: SchemaType): Schem
 }
 
 async function readText({ io }: Context, file: string): Promise<string> {
-  if (file !== '-') return await readSmallText(path.resolve(io.directory, file), savedText, FILE_BYTES_MAX);
-  const bytes = await inputUpTo(inUtf8(io.stdin), FILE_BYTES_MAX, 'standard input');
-  return decodedText('standard input', bytes, savedText);
+  if (file !== '-') return await readSmallText(path.resolve(io.directory, file), FILE_BYTES_MAX);
+  return utf8Text(await inputUpTo(io.stdin, FILE_BYTES_MAX, 'standard input'), 'standard input');
 }
 
 /** Returns undefined for JSON that is no request or response. The registry checks metadata and rules. */

@@ -1,4 +1,4 @@
-import { inUtf8, utf8Text } from '@moldau/base';
+import { utf8Text } from '@moldau/base';
 import type { ScramMechanismName, UserDescription } from '@moldau/client';
 import { CliError, EXIT, usageError } from '../../cli-error.ts';
 import { readSecret, SECRET_BYTES_MAX } from '../../connection/secret.ts';
@@ -70,10 +70,8 @@ async function setPassword(context: Context, name: string, options: PasswordOpti
 /** No flag takes the password itself: arguments are visible to other users, and stay in the history of the shell. */
 async function newPassword({ io }: Context, name: string, env: string | undefined): Promise<string> {
   if (env === undefined && io.stdin.isTTY !== true) {
-    const line = utf8Text(await inputUpTo(inUtf8(io.stdin), SECRET_BYTES_MAX, 'the password')).replace(
-      /[\r\n]{1,2}$/,
-      '',
-    );
+    const bytes = await inputUpTo(io.stdin, SECRET_BYTES_MAX, 'the password');
+    const line = utf8Text(bytes, 'the password').replace(/[\r\n]{1,2}$/, '');
     if (/^[^\r\n]+$/.test(line)) return line;
     throw usageError('standard input must hold the password as one line', 'or name a variable with --password-env');
   }
