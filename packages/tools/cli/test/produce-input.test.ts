@@ -1,4 +1,4 @@
-import { Readable } from 'node:stream';
+import { PassThrough, Readable } from 'node:stream';
 import { propertySeed } from '@moldau/sim-host/test-tier';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
@@ -62,6 +62,12 @@ describe('produce reads', () => {
       '# Exported: 2015-11-25\n# Source: shop,,\nID,n\n1,2\n',
       [{ key: '1', value: '{"ID":"1","n":"2"}' }],
     ],
+    ['--input csv', 'Report\nMarch, 2026\nid;name\n1;a', [{ value: '{"id":"1","name":"a"}' }]],
+    ['--input csv', 'Report,\n,\nid,name\n1,"a\nb"', [{ value: '{"id":"1","name":"a\\nb"}' }]],
+    ['--input csv', 'Sales, March\n\na,b,c\n1,2,3', [{ value: '{"a":"1","b":"2","c":"3"}' }]],
+    ['--input csv', '# By: Ann, Bob\n# On: Monday, noon\na,b\n1,2', [{ value: '{"a":"1","b":"2"}' }]],
+    ['--input csv --separator ::', 'Report\na::b\n1::"2"', [{ value: '{"a":"1","b":"2"}' }]],
+    ['--input csv --columns a,b', '1, "x,y"', [{ value: '{"a":"1","b":"x,y"}' }]],
     ['--input csv', 'name\nann\nbob', [{ value: '{"name":"ann"}' }, { value: '{"name":"bob"}' }]],
     ['--input jsonl', '{"value":"x","timestamp":"2026-12-27 10:00:00Z"}', [{ timestamp: Date.UTC(2026, 11, 27, 10) }]],
     ['--input csv --value-column size', 'id, size\n1, 5" disk\n', [{ value: '5" disk' }]],
@@ -74,6 +80,11 @@ describe('produce reads', () => {
       '--input jsonl',
       '{"value":"a","partition":1}\n{"value":"b","partition":1}',
       '"partition" is ignored: write "partition_id"\n',
+    ],
+    [
+      '--input csv',
+      'Report\na,b\n1,2\n3,4\n',
+      'a line above the header is skipped: "Report"\nthe header names the columns ["a","b"]\n',
     ],
     ['--input csv', 'a,b\n1,2\n,\n3,4\n', 'the header names the columns ["a","b"]\n1 row of empty cells skipped\n'],
   ])('%s %j, with notes', async (options, input, note) => {
@@ -97,6 +108,11 @@ test.each([
   ['--input csv', 'a,b\n1,200,3\n', /line 2: the row has 3 cells/],
   ['--input csv', 'Report\nMarch\nid;name\n', /line 3: the row has 2 cells/],
   ['--input csv', '# By: Ann, Bob\n# On: Monday, noon\na,b,c\n', /line 3: the row has 3 cells/],
+  ['--input csv', 'name\nMeier, Anna\nKurz, Bob\n', /line 2: the row has 2 cells.*\n.*an empty line between/],
+  ['--input csv', 'name,city\nMeier,Anna,Ulm\nKurz,Bob,Linz\n', /line 2: the row has 3 cells/],
+  ['--input csv', 'price\n1,5\n2,5\n', /line 2: the row has 2 cells/],
+  ['--input csv', 'a,b\n1,"x\n2,"y"\n', /line 3: cell 2 goes on after its closing quote/],
+  ['--input csv', 'a, b\n"1" x, 2\n', /line 2: a cell goes on after its closing quote/],
   ['--input csv', 'a,a\n', /two columns have the name "a"/],
   ['--input csv', 'a,b\n"1,2\n', /ends within a quoted cell/],
   ['--input csv', 'a,b\n"1"x,2\n', /line 2: cell 1 goes on after its closing quote/],
@@ -111,6 +127,19 @@ test('produce: a record with an old timestamp needs no note', async () => {
   const stdin = JSON.stringify({ value: 'a', timestamp: Date.UTC(2020, 0) });
   const { err } = await (await RealCluster.start()).run(['produce', 'prices', '--input', 'jsonl'], { stdin });
   expect(err).toBe('1 record to prices\n');
+});
+
+test('CSV: a row is sent when its line ends, also below a title that came alone', async () => {
+  const cluster = await RealCluster.start();
+  const stdin = new PassThrough({ objectMode: true });
+  const running = cluster.run(['produce', 'prices', '--input', 'csv'], { stdin });
+  stdin.write('Report\n');
+  for (const [index, text] of ['a,b\n1,"2"\n', '3,4\n'].entries()) {
+    stdin.write(text);
+    await expect.poll(() => cluster.records('prices'), { timeout: 10_000 }).toHaveLength(index + 1);
+  }
+  stdin.end();
+  expect((await running).code).toBe(0);
 });
 
 test('CSV: each cell comes back as it was before it was quoted', () => {

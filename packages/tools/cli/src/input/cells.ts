@@ -1,12 +1,14 @@
 /**
- * Cuts lines into cells as RFC 4180 does. A quoted cell may contain separators and line ends, and two quotes stand for
- * one. A quote within another cell is text, as spreadsheets read it. Each row is complete with its last line, so a
- * command can follow a growing file.
+ * Cuts lines into cells as RFC 4180 does. A quote within another cell is text, as spreadsheets read it. Each row is
+ * complete with its last line, so a command can follow a growing file.
  */
+import { Parser } from 'csv-parse';
 import { usageError } from '../cli-error.ts';
 
 /** No broker accepts a larger record. Without a limit, a file without line ends would fill the memory. */
 export const LINE_BYTES_MAX: number = 32 * 1024 * 1024;
+
+const QUOTE_HINT = 'write a quote within quotes as ""';
 
 /** Returns a line without its quoted parts, to look for its separator. */
 export function unquoted(line: string): string {
@@ -15,59 +17,63 @@ export function unquoted(line: string): string {
 
 /** Reads one row after the other. */
 export class CellReader {
-  #cells: string[] = [];
-  /** The text so far of a quoted cell that goes on in the next line. */
-  #open: string | undefined;
-  #rowLength = 0;
+  readonly #parser: Parser;
+  /**
+   * What the parser gets for each line end. It leaves the last bytes of its input unread, as they might begin a separator or a blank.
+   * So further line ends follow. They are empty lines after a row, and are taken out of a quoted cell again.
+   */
+  readonly #lineEnd: string;
+  /** The lines so far of a row that is not complete. */
+  #text = '';
+
+  /** @param trims whether to remove the blanks around cells */
+  constructor(separator: string, trims: boolean) {
+    this.#lineEnd = '\n'.repeat(Buffer.byteLength(separator) + 3);
+    this.#parser = new Parser({
+      delimiter: separator,
+      record_delimiter: '\n',
+      trim: trims,
+      relax_quotes: true,
+      relax_column_count: true,
+      skip_empty_lines: true,
+    });
+    // `read` reports the error.
+    this.#parser.on('error', () => undefined);
+  }
 
   /** Whether the last line ended within quotes. */
   get isOpen(): boolean {
-    return this.#open !== undefined;
+    return this.#text !== '';
   }
 
-  /**
-   * Returns the cells of the row that ends with this line; undefined if the row goes on.
-   *
-   * @param trims whether to remove the blanks around cells that are not quoted @throws CliError
-   */
-  read(line: string, separator: string, trims: boolean): string[] | undefined {
-    this.#rowLength = (this.isOpen ? this.#rowLength : 0) + line.length + 1;
-    if (this.isOpen && this.#rowLength > LINE_BYTES_MAX)
-      throw usageError(
-        `a quoted cell has more than ${LINE_BYTES_MAX} characters`,
-        'look for a quote that is not closed',
-      );
-    for (let at = 0; at <= line.length; ) {
-      let start = at;
-      while (!this.isOpen && line[start] === ' ' && separator !== ' ') start++;
-      const isQuoted = this.isOpen || line[start] === '"';
-      const after = isQuoted ? this.#readQuoted(line, this.isOpen ? at : start + 1) : at;
-      if (after === undefined) return undefined;
-      const found = line.indexOf(separator, after);
-      const end = found < 0 ? line.length : found;
-      const text = line.slice(after, end);
-      if (!isQuoted) this.#cells.push(trims ? text.trim() : text);
-      else if (text.trim() !== '')
-        throw usageError(
-          `cell ${this.#cells.length} goes on after its closing quote`,
-          'write a quote within quotes as ""',
-        );
-      at = end + separator.length;
-    }
-    const cells = this.#cells;
-    this.#cells = [];
+  /** Returns the cells of the row that ends with this line; undefined if the row goes on. @throws CliError */
+  read(line: string): readonly string[] | undefined {
+    if (!this.isOpen && line.trim() === '') return [];
+    this.#text += `${line}\n`;
+    if (this.#text.length > LINE_BYTES_MAX + 1)
+      throw usageError(`a row has more than ${LINE_BYTES_MAX} characters`, 'look for a quote that is not closed');
+    this.#parser.write(line + this.#lineEnd);
+    if (this.#parser.errored !== null) throw usageError('a cell goes on after its closing quote', QUOTE_HINT);
+    const read: readonly string[] | null = this.#parser.read();
+    if (read === null) return undefined;
+    const text = this.#text;
+    this.#text = '';
+    const cells = text.length === line.length + 1 ? read : read.map((cell) => cell.replaceAll(this.#lineEnd, '\n'));
+    checkClosingQuotes(cells, text);
     return cells;
   }
+}
 
-  /** Returns the index after the closing quote; undefined if the line has none. */
-  #readQuoted(line: string, start: number): number | undefined {
-    let end = line.indexOf('"', start);
-    while (end >= 0 && line[end + 1] === '"') end = line.indexOf('"', end + 2);
-    const text = (this.#open ?? '') + line.slice(start, end < 0 ? undefined : end).replaceAll('""', '"');
-    this.#open = end < 0 ? `${text}\n` : undefined;
-    if (end < 0) return undefined;
-    this.#cells.push(text);
-    return end + 1;
+/**
+ * `relax_quotes` also accepts `"a"b`, and keeps its quotes. An unclosed quote would so swallow the rows up to the next one.
+ *
+ * @throws CliError unless each cell that begins with a quote is properly quoted in the text of its row
+ */
+function checkClosingQuotes(cells: readonly string[], text: string): void {
+  let at = 0;
+  for (const [index, cell] of cells.entries()) {
+    if (cell.startsWith('"')) at = text.indexOf(`"${cell.replaceAll('"', '""')}"`, at);
+    if (at < 0) throw usageError(`cell ${index + 1} goes on after its closing quote`, QUOTE_HINT);
   }
 }
 

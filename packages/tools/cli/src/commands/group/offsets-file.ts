@@ -2,7 +2,7 @@
 import { createReadStream } from 'node:fs';
 import path from 'node:path';
 import type { WantedSeek } from '@moldau/admin-plans';
-import { counted, lines, quoted, shortened, utf8Text } from '@moldau/base';
+import { counted, getOrCreate, lines, quoted, shortened, utf8Text } from '@moldau/base';
 import { type CliError, usageError } from '../../cli-error.ts';
 import type { Context } from '../../context.ts';
 import { atLine } from '../../input/at-line.ts';
@@ -99,6 +99,7 @@ function headerOf(cells: readonly string[]): Columns | undefined {
 async function* rows(absolute: string, file: string): AsyncIterable<Row> {
   let lineNumber = 0;
   let header = '';
+  const readers = new Map<string, CellReader>();
   for await (const line of lines(createReadStream(absolute), ROW_BYTES_MAX)) {
     lineNumber++;
     const text = utf8Text(line, `line ${lineNumber}`).trim();
@@ -107,7 +108,7 @@ async function* rows(absolute: string, file: string): AsyncIterable<Row> {
       ? []
       : atLine(
           () => `line ${lineNumber} of ${file}`,
-          () => alignedCells(text, header) ?? cellsOf(text),
+          () => alignedCells(text, header) ?? cellsOf(text, readers),
         );
     if (cells.length > 0) yield { lineNumber, text, cells };
   }
@@ -121,10 +122,10 @@ function alignedCells(text: string, header: string): readonly string[] | undefin
   return cells.length === header.split(/ +/).length && !cells.includes('') ? cells : undefined;
 }
 
-function cellsOf(text: string): readonly string[] {
+function cellsOf(text: string, readers: Map<string, CellReader>): readonly string[] {
   const bare = unquoted(text);
   const separator = SEPARATORS.find((each) => bare.includes(each));
-  const cells = new CellReader().read(text, separator ?? ' ', true);
+  const cells = getOrCreate(readers, separator ?? ' ', () => new CellReader(separator ?? ' ', true)).read(text);
   if (cells === undefined) throw usageError('a quote is not closed');
   return separator === undefined ? cells.filter((cell) => cell !== '') : withoutPadding(cells);
 }

@@ -18,7 +18,7 @@ export function addProduce(program: CliCommand): void {
     .addOption(new Option('--encoding <name>', 'convert the input from this encoding to UTF-8').choices(ENCODINGS))
     .option('-k, --key <key>', 'use this key for all records')
     .option('-K, --key-separator <text>', 'text between key and value in each line (\\t is a tab)')
-    .option('--separator <text>', 'CSV: text between cells; default: the tab, ; , or | of the first line')
+    .option('--separator <text>', 'CSV: text between cells; default: the tab, ; , or | of the header')
     .option('--columns <names>', 'CSV without a header: the names of its columns, such as id,name')
     .option('--key-column <name>', 'CSV: the column with the key')
     .option('--value-column <name>', 'CSV: the column with the value; default: all, as a JSON object')

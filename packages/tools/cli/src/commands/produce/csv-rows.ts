@@ -2,6 +2,7 @@ import { counted, quoted, shortened } from '@moldau/base';
 import { usageError } from '../../cli-error.ts';
 import { CellReader, unquoted, withoutPadding } from '../../input/cells.ts';
 import { unescapeText } from '../../input/escapes.ts';
+import { declaredSeparator, findHeader, numberAmong, separatorIn } from './csv-header.ts';
 
 /** Options of `produce --input csv`. */
 export interface CsvOptions {
@@ -19,8 +20,6 @@ export interface CsvRecord {
   readonly value: string;
 }
 
-/** Of those that are equally frequent in the first line, the first one here counts. */
-const SEPARATORS = ['\t', ';', ',', '|'];
 const NO_HEADER_HINT = 'name the columns with --columns A,B, or give -K , for rows of a key and a value';
 
 /**
@@ -30,7 +29,8 @@ const NO_HEADER_HINT = 'name the columns with --columns A,B, or give -K , for ro
 export class CsvRows {
   readonly #options: CsvOptions;
   readonly #note: (text: string) => void;
-  readonly #reader = new CellReader();
+  /** Undefined before the first row. */
+  #reader: CellReader | undefined;
   /** Undefined until it is given or a line has one. */
   #separator: string | undefined;
   #names: readonly string[] | undefined;
@@ -38,7 +38,8 @@ export class CsvRows {
   #keyIndex: number | undefined;
   #valueIndex: number | undefined;
   #isFirst = true;
-  #trims = false;
+  /** Lines above the header that are still to come. */
+  #titleLines = 0;
   #emptyRows = 0;
 
   /** @throws CliError */
@@ -55,6 +56,11 @@ export class CsvRows {
     if (names !== undefined) this.#name(names);
   }
 
+  /** Whether the names of the columns come from a header, which {@link preview} must find. */
+  get needsHeader(): boolean {
+    return this.#names === undefined;
+  }
+
   /** Whether the header may be a title or a comment, which only a later row can show. */
   get isDoubtful(): boolean {
     const [first, second] = this.#names ?? [];
@@ -62,10 +68,17 @@ export class CsvRows {
     return isRead && (second === undefined || first.startsWith('#'));
   }
 
+  /** Looks for the header in the first lines, which must still be read. Returns false if it would like to see more. */
+  preview(lines: readonly string[]): boolean {
+    const { index, isEarly } = findHeader(lines, this.#separator);
+    this.#titleLines = index;
+    return !isEarly;
+  }
+
   /** Returns undefined for a line that completes no record. @throws CliError */
   read(line: string): CsvRecord | undefined {
-    if (!this.#reader.isOpen && !this.#beginsRow(line)) return undefined;
-    const cells = this.#reader.read(line, this.#separator ?? ',', this.#trims);
+    const reader = this.#reader?.isOpen ? this.#reader : this.#readerOfRow(line);
+    const cells = reader?.read(line);
     if (cells === undefined) return undefined;
     const filled = withoutPadding(cells);
     if (filled.length === 0) {
@@ -81,7 +94,7 @@ export class CsvRows {
     if (cells.length < names.length || filled.length > names.length) {
       throw usageError(
         `the row has ${counted(cells.length, 'cell')}, but the columns are ${shortened(JSON.stringify(names))}`,
-        'quote a cell that contains the separator, remove titles above the header, or give --separator',
+        'quote a cell that contains the separator, put an empty line between a title and the header, or give --separator',
       );
     }
     const cellOf = (index: number | undefined): string | undefined => (index === undefined ? undefined : cells[index]);
@@ -93,31 +106,40 @@ export class CsvRows {
   /** Call it at the end of the input. @throws CliError */
   end(): void {
     if (this.#emptyRows > 0) this.#note(`${counted(this.#emptyRows, 'row')} of empty cells skipped`);
-    if (this.#reader.isOpen)
+    if (this.#reader?.isOpen)
       throw usageError('the input ends within a quoted cell', 'look for a quote that is not closed');
   }
 
-  /** Learns the dialect from the first line of a row. Returns false for a line that has no cells. */
-  #beginsRow(line: string): boolean {
-    if (line.trim() === '') return false;
-    // With a separator such a line may be a header, as in `# id,name`. Spreadsheets pad a comment with empty cells.
-    if (this.#names === undefined && /^# [^\t;,|]*[\t;,|]*$/.test(line)) {
-      this.#note(`a comment above the header is skipped: ${quoted(line)}`);
-      return false;
+  /** Learns the dialect from the first line of a row. Returns undefined for a line that is no row. */
+  #readerOfRow(line: string): CellReader | undefined {
+    const isTitle = this.#titleLines > 0;
+    if (isTitle) this.#titleLines--;
+    if (line.trim() === '') return undefined;
+    const declared = this.#isFirst ? declaredSeparator(line) : undefined;
+    if (isTitle || declared !== undefined) {
+      this.#separator ??= declared;
+      if (declared === undefined && /[^\s;,|"]/.test(line))
+        this.#note(`a line above the header is skipped: ${quoted(line)}`);
+      return undefined;
     }
-    // Excel names the separator in a line of its own.
-    const [, declared] = this.#isFirst ? (/^sep=(.)$/.exec(line) ?? []) : [];
     // After a first line of one cell, a separator shows that this line was no header, and the row is rejected.
-    this.#separator ??= declared ?? separatorIn(line);
-    if (this.#isFirst && this.#separator !== undefined) {
-      const [, ...others] = unquoted(line).split(this.#separator);
-      this.#trims = this.#names === undefined && others.length > 0 && others.every((cell) => cell.startsWith(' '));
+    const separator = this.#separator ?? separatorIn(line);
+    if (this.#reader === undefined || separator !== this.#separator) {
+      const [, ...others] = unquoted(line).split(separator ?? ',');
+      // In `id, name` and in `1, "a"` the blanks are no data.
+      const padding = this.#names === undefined ? ' ' : ' "';
+      const trims =
+        others.length > 0 &&
+        others.every((cell) => cell.startsWith(' ')) &&
+        others.some((cell) => cell.startsWith(padding));
+      this.#reader = new CellReader(separator ?? ',', trims);
     }
-    return declared === undefined;
+    this.#separator = separator;
+    return this.#reader;
   }
 
   #readHeader(names: readonly string[]): void {
-    const number = names.find((name) => /^[+-]?\d[\d.,:/-]*$/.test(name));
+    const number = numberAmong(names);
     if (number !== undefined)
       throw usageError(`the line is no header, because it has ${quoted(number)}`, NO_HEADER_HINT);
     this.#name(names);
@@ -135,13 +157,6 @@ export class CsvRows {
     this.#valueIndex = indexOf(this.#options.valueColumn, names);
     this.#names = names;
   }
-}
-
-function separatorIn(line: string): string | undefined {
-  const bare = unquoted(line);
-  const counts = SEPARATORS.map((separator) => bare.split(separator).length - 1);
-  const most = Math.max(...counts);
-  return most === 0 ? undefined : SEPARATORS[counts.indexOf(most)];
 }
 
 /** Case does not count, unless it tells two columns apart. @throws CliError */

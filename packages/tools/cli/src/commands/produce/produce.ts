@@ -19,6 +19,9 @@ export interface ProduceOptions extends RecordOptions {
 /** A control character is one byte in a record and six in JSON. */
 const JSON_LINE_BYTES_MAX = 6 * LINE_BYTES_MAX;
 
+/** Lines in which the header of a table is looked for. */
+const PREVIEW_LINES_MAX = 50;
+
 /** A shorter delivery timeout would expire before a partition has a new leader after a crash. */
 const DELIVERY_TIMEOUT_MS_MIN = 1_000;
 
@@ -129,23 +132,38 @@ async function sendLines(sending: SendContext): Promise<Explanation | undefined>
     hasSent ||= held.length > 0;
     for (const [record, number] of held.splice(0)) await send(record, number);
   };
+  let lineNumber = 0;
+  const where = (): string => `line ${lineNumber}`;
+  const take = (line: Uint8Array): Promise<void> | undefined => {
+    lineNumber++;
+    const record = atLine(where, () => maker.recordOf(line));
+    if (record === undefined) return undefined;
+    if (hasSent || !maker.isDoubtful()) return send(record, lineNumber);
+    held.push([record, lineNumber]);
+    return undefined;
+  };
+  let first: Uint8Array[] | undefined = maker.preview && [];
+  const takeFirst = async (): Promise<void> => {
+    const previewed = first;
+    if (previewed === undefined) return;
+    first = undefined;
+    maker.preview?.(previewed);
+    for (const line of previewed) await take(line);
+  };
   async function* chunks(): AsyncIterable<Uint8Array> {
     for await (const chunk of progress.measured(stdin)) {
       yield chunk;
+      if (first !== undefined && maker.preview?.(first)) await takeFirst();
       await release();
     }
   }
-  let lineNumber = 0;
-  const where = (): string => `line ${lineNumber}`;
   try {
     for await (const line of lines(encoding === undefined ? chunks() : inUtf8(chunks(), encoding), lineBytesMax)) {
-      lineNumber++;
-      const record = atLine(where, () => maker.recordOf(line));
-      if (record === undefined) continue;
-      if (!hasSent && maker.isDoubtful()) held.push([record, lineNumber]);
-      else await send(record, lineNumber);
+      if (first === undefined) await take(line);
+      else if (first.push(line) === PREVIEW_LINES_MAX) await takeFirst();
       if (ended.aborted) return undefined;
     }
+    await takeFirst();
     await release();
     maker.end();
   } catch (error) {

@@ -13,8 +13,10 @@ export interface RecordOptions extends CsvOptions {
   readonly partition?: number;
 }
 
-/** Makes the records of the lines of one input. Both functions throw CliError or InputError for invalid input. */
+/** Makes the records of the lines of one input. Its functions throw CliError or InputError for invalid input. */
 export interface RecordMaker {
+  /** If present, it must see the first lines before they become records. Returns false if more would help. */
+  readonly preview?: (lines: readonly Uint8Array[]) => boolean;
   /** Returns undefined for a line without a record, such as the header of a table. */
   recordOf(line: Uint8Array): ProducerRecord | undefined;
   /** Whether a later line may show that the records so far are no data. */
@@ -93,7 +95,11 @@ function ofJson(common: Common, note: Note): RecordMaker['recordOf'] {
 }
 
 function ofCsv(rows: CsvRows, { key, headers, partition }: Common): RecordMaker {
+  // Bytes that are not UTF-8 are rejected when their line is read.
+  const preview = (lines: readonly Uint8Array[]): boolean =>
+    rows.preview(lines.map((line) => new TextDecoder().decode(line)));
   return {
+    ...(rows.needsHeader && { preview }),
     recordOf: (line) => {
       const row = rows.read(textOf(line));
       return (
