@@ -2,7 +2,9 @@
  * Builds the files that the console sends to browsers. A built package has them in `lib/console/`. As a command, this
  * script writes them to `dist/console/`, from where a checkout serves them.
  */
+
 import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { isBuiltin } from 'node:module';
 import path from 'node:path';
 import { rolldown } from 'rolldown';
 import { root } from '../check/check.ts';
@@ -17,6 +19,8 @@ export async function buildConsole(): Promise<ReadonlyMap<string, string | Uint8
     platform: 'browser',
     input: { main: 'src/main.tsx' },
     resolve: { alias: packageAliases() },
+    // `base` imports modules of Node, in files that the pages do not use.
+    external: /^node:/,
     transform: { target: 'es2022' },
     checks: { bundlerTimings: false },
     onLog: (_, { message }) => {
@@ -29,6 +33,8 @@ export async function buildConsole(): Promise<ReadonlyMap<string, string | Uint8
     entryFileNames: '[name].js',
     chunkFileNames: '[name].js',
   });
+  const ofNode = output.flatMap((chunk) => (chunk.type === 'chunk' ? chunk.imports : [])).find(isBuiltin);
+  if (ofNode !== undefined) throw new Error(`the pages use code that needs ${ofNode}, which a browser lacks`);
   const scripts = output.map((chunk) => [chunk.fileName, chunk.type === 'asset' ? chunk.source : chunk.code] as const);
   const folder = path.join(PACKAGE, 'public');
   const others = readdirSync(folder).map((name) => [name, readFileSync(path.join(folder, name))] as const);

@@ -286,7 +286,7 @@ export const TEST_LAYER: Layer = {
   npm: ['@bufbuild/protobuf', 'ajv', 'avsc', 'protobufjs', 'fast-check', 'vitest'],
 };
 
-/** Imports that are allowed in only one file of a package: the rest of the client does not depend on Node. */
+/** Imports that are allowed in only one file of a package: the rest of the client does its I/O through ports. */
 export const ONLY_IN: Readonly<Record<string, { readonly imports: readonly string[]; readonly file: string }>> = {
   client: { imports: ['@moldau/host', '@moldau/registry-client', '@moldau/host/grpc'], file: 'src/node.ts' },
 };
@@ -443,7 +443,7 @@ export const EXPORTS: Readonly<Record<string, Readonly<Record<string, string>>>>
     './http': './src/http/index.ts',
     './platform': './src/platform.ts',
   },
-  // The second and the third one do not need Node, for the client.
+  // The second and the third one do no I/O, for the client.
   'registry-client': { '.': './src/index.ts', './framing': './src/framing.ts', './patterns': './src/patterns.ts' },
   // The pages of the console import `line-diff`.
   schemas: {

@@ -1,3 +1,4 @@
+import { isIP, isIPv4 } from 'node:net';
 import { assert } from './assert.ts';
 
 const PORT_MAX = 65_535;
@@ -35,29 +36,12 @@ export function dialAddress(address: string): string {
   return formatAddress({ host: host === 'localhost' ? '127.0.0.1' : host, port });
 }
 
-/** Whether the text is a numeric IPv4 or IPv6 address. */
+/** Whether the text is a numeric IPv4 or IPv6 address without a zone. */
 export function isIpAddress(text: string): boolean {
-  return text.includes(':') ? isIpv6(text) : isIpv4(text);
+  return isIP(text) !== 0 && !text.includes('%');
 }
 
 /** Whether only this machine can connect to the host. */
 export function isLoopback(host: string): boolean {
-  return host === 'localhost' || host === '::1' || (isIpv4(host) && host.startsWith('127.'));
-}
-
-function isIpv4(text: string): boolean {
-  const parts = text.split('.');
-  return parts.length === 4 && parts.every((part) => /^(?:0|[1-9]\d{0,2})$/.test(part) && Number(part) <= 255);
-}
-
-function isIpv6(text: string): boolean {
-  const halves = text.split('::');
-  const groups = halves.flatMap((half) => (half === '' ? [] : half.split(':')));
-  const last = groups.at(-1) ?? '';
-  const isMixed = last.includes('.');
-  if (isMixed && (!isIpv4(last) || text.endsWith('::'))) return false;
-  const hex = isMixed ? groups.slice(0, -1) : groups;
-  if (halves.length > 2 || !hex.every((group) => /^[\da-f]{1,4}$/i.test(group))) return false;
-  const count = hex.length + (isMixed ? 2 : 0);
-  return halves.length === 2 ? count < 8 : count === 8;
+  return host === 'localhost' || host === '::1' || (isIPv4(host) && host.startsWith('127.'));
 }

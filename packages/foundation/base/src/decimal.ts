@@ -67,7 +67,5 @@ export function unscaledToBytes(unscaled: bigint, lengthMin = 1): Uint8Array {
 
 /** The reverse of {@link unscaledToBytes}. No bytes are 0. */
 export function unscaledFromBytes(bytes: Uint8Array): bigint {
-  let hex = '0x0';
-  for (const byte of bytes) hex += byte.toString(16).padStart(2, '0');
-  return BigInt.asIntN(bytes.length * 8, BigInt(hex));
+  return BigInt.asIntN(bytes.length * 8, BigInt(`0x0${Buffer.from(bytes).toString('hex')}`));
 }

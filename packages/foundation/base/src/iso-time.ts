@@ -12,23 +12,14 @@ interface IsoTime {
 export function parseIsoTime(text: string): IsoTime | undefined {
   const parts = ISO_8601.exec(text);
   if (parts === null) return undefined;
-  const [, yearText, monthText, day = '01', hour = '00', minute = '00', second = '00', fraction = '0', zone] = parts;
-  const [year, month] = [Number(yearText), Number(monthText)];
-  const monthStart = daysSince1970(year, month);
-  const monthEnd = month === 12 ? daysSince1970(year + 1, 1) : daysSince1970(year, month + 1);
-  const days = monthStart + Number(day) - 1;
-  if (days < monthStart || days >= monthEnd) return undefined;
-  const minutes = (days * 24 + Number(hour)) * 60 + Number(minute) - zoneMinutes(zone ?? 'Z');
+  const [, year, month, day = '01', hour = '00', minute = '00', second = '00', fraction = '0', zone] = parts;
+  // `Date.UTC` would move the years below 100 to the 20th century.
+  const date = new Date(0);
+  const dayMs = date.setUTCFullYear(Number(year), Number(month) - 1, Number(day));
+  if (date.getUTCDate() !== Number(day)) return undefined;
+  const minutes = Number(hour) * 60 + Number(minute) - zoneMinutes(zone ?? 'Z');
   const withinMs = Number(second) * 1000 + Math.floor(Number(`0.${fraction}`) * 1000);
-  return { unixMs: minutes * 60_000 + withinMs, hasZone: zone !== undefined };
-}
-
-/** Returns the days from 1970-01-01 to the first of the month. Years begin in March here, so that the leap day is the last one. */
-function daysSince1970(year: number, month: number): number {
-  const years = month > 2 ? year : year - 1;
-  const dayOfYear = Math.floor((153 * ((month + 9) % 12) + 2) / 5);
-  const leapDays = Math.floor(years / 4) - Math.floor(years / 100) + Math.floor(years / 400);
-  return years * 365 + leapDays + dayOfYear - 719_468;
+  return { unixMs: dayMs + minutes * 60_000 + withinMs, hasZone: zone !== undefined };
 }
 
 /** Offset of the time zone from UTC. */

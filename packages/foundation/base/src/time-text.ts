@@ -1,5 +1,6 @@
 /** Times in ISO 8601 with up to nine places, for the years 0 to 9999. */
 
+import { DAY_MS } from './duration.ts';
 import { parseIsoTime } from './iso-time.ts';
 
 const DAY_SECONDS = 86_400;
@@ -16,17 +17,8 @@ export interface Instant {
 /** Returns the day that lies `days` after 1970-01-01, or undefined if its year does not have four digits. */
 export function dateText(days: number): string | undefined {
   if (!(days >= DAYS_START && days < DAYS_END)) return undefined;
-  // Years begin in March here, so that the leap day is the last one. An era has 400 years.
-  const era = Math.floor((days + 719_468) / 146_097);
-  const ofEra = days + 719_468 - era * 146_097;
-  const years = Math.floor(
-    (ofEra - Math.floor(ofEra / 1460) + Math.floor(ofEra / 36_524) - Math.floor(ofEra / 146_096)) / 365,
-  );
-  const ofYear = ofEra - (365 * years + Math.floor(years / 4) - Math.floor(years / 100));
-  const months = Math.floor((5 * ofYear + 2) / 153);
-  const year = era * 400 + years + (months >= 10 ? 1 : 0);
-  const day = ofYear - Math.floor((153 * months + 2) / 5) + 1;
-  return `${String(year).padStart(4, '0')}-${two(((months + 2) % 12) + 1)}-${two(day)}`;
+  const date = new Date(days * DAY_MS);
+  return `${String(date.getUTCFullYear()).padStart(4, '0')}-${two(date.getUTCMonth() + 1)}-${two(date.getUTCDate())}`;
 }
 
 /** Returns the time of a day, or undefined if it lies outside of the day. */

@@ -20,6 +20,7 @@ test.each([
   ['1:2:3:4:5:6:7:8::', false],
   ['::ffff:10.0.0.1', true],
   ['::ffff:10.0.0.256', false],
+  ['fe80::1%eth0', false],
   ['g::1', false],
   ['12345::', false],
 ])('isIpAddress: "%s" gives %s', (text, is) => {

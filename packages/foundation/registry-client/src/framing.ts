@@ -53,7 +53,7 @@ export function unframeGuid(header: Uint8Array): { readonly guid: string; readon
 
 /** Writes 16 bytes as a UUID with hyphens. */
 export function guidText(bytes: Uint8Array): string {
-  const hex = Array.from(bytes, (byte) => byte.toString(16).padStart(2, '0')).join('');
+  const hex = Buffer.from(bytes).toString('hex');
   return hex.replace(/^(.{8})(.{4})(.{4})(.{4})/, '$1-$2-$3-$4-');
 }
 

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { FigureCounter } from '../src/report/figures.ts';
 import { LatencyHistogram } from '../src/report/latency-histogram.ts';
 
-test('latency histogram: percentiles are accurate to 2.5 % over any range', () => {
+test('latency histogram: percentiles are accurate to 1 % over any range', () => {
   const histogram = new LatencyHistogram();
   expect(histogram.percentile(0.5)).toBeUndefined();
   for (let ms = 1; ms <= 10_000; ms++) histogram.add(ms);
@@ -12,7 +12,7 @@ test('latency histogram: percentiles are accurate to 2.5 % over any range', () =
     [0.0001, 1],
   ] as const) {
     const found = histogram.percentile(share) ?? 0;
-    expect(Math.abs(found / wanted - 1)).toBeLessThan(0.026);
+    expect(Math.abs(found / wanted - 1)).toBeLessThan(0.01);
   }
 });
 

@@ -614,6 +614,6 @@ function utf8LengthAtMost(text: string): number {
 
 /** Formats the bytes like a Java UUID, because some tools split member ids by this format. */
 function memberUuid(bytes: Uint8Array): string {
-  const hex = [...bytes].map((byte) => byte.toString(16).padStart(2, '0')).join('');
+  const hex = Buffer.from(bytes).toString('hex');
   return [hex.slice(0, 8), hex.slice(8, 12), hex.slice(12, 16), hex.slice(16, 20), hex.slice(20)].join('-');
 }

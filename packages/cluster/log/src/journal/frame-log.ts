@@ -54,11 +54,7 @@ interface WaitingFrame extends FramePayload {
   readonly linked: LinkedWrite | undefined;
 }
 
-interface FlushGroup {
-  readonly promise: Promise<void>;
-  readonly resolve: () => void;
-  readonly reject: (reason: unknown) => void;
-}
+type FlushGroup = PromiseWithResolvers<void>;
 
 /**
  * An append-only log of typed frames in files of bounded size. The journal of a data directory and the Raft log use it.
@@ -271,7 +267,7 @@ export class FrameLog {
   }
 
   #nextGroup(): Promise<void> {
-    const group = this.#following ?? flushGroup();
+    const group = this.#following ?? Promise.withResolvers<void>();
     this.#following = group;
     if (this.#running === undefined) this.#flushWaiting().catch((error: unknown) => this.#fail(error));
     return group.promise;
@@ -441,14 +437,4 @@ export class FrameLog {
     await file.write(0, [encodeFileHeader(header, this.#ports.checksum)]);
     await file.sync();
   }
-}
-
-function flushGroup(): FlushGroup {
-  let resolve: () => void = () => undefined;
-  let reject: (reason: unknown) => void = () => undefined;
-  const promise = new Promise<void>((fulfil, refuse) => {
-    resolve = fulfil;
-    reject = refuse;
-  });
-  return { promise, resolve, reject };
 }

@@ -8,12 +8,11 @@
  * - After the registry has failed to answer, nobody waits for it until a lookup in the background has succeeded.
  */
 import { isDeepStrictEqual } from 'node:util';
-import { type Ports, RecentlyUsed } from '@moldau/base';
+import { type Ports, RecentlyUsed, TokenBucket } from '@moldau/base';
 import { type RegistryClient, RegistryError } from '@moldau/registry-client';
 import type { SchemaSource } from '@moldau/schemas';
 import { resolveSource, sourceCharacters } from '@moldau/schemas/resolve-source';
 import { ConfigError } from '@moldau/settings';
-import { TokenBucket } from './token-bucket.ts';
 
 const SCHEMAS_MAX = 10_000;
 const SCHEMA_CHARACTERS_MAX = 32 * 1024 * 1024;
@@ -23,6 +22,8 @@ const REFRESH_MS = 60_000;
 const MISS_MS = 1000;
 const TOPIC_MISSES_PER_SECOND = 10;
 const BROKER_MISSES_PER_SECOND = 100;
+/** The misses of this time may come at once. */
+const BURST_SECONDS = 2;
 /** More than the broker's misses in the time for which they matter. */
 const MISSES_KEPT = 1000;
 /** For all requests of one lookup. The batches of the partition wait meanwhile. */
@@ -63,7 +64,7 @@ export class SchemaCatalog {
   });
   readonly #missedMs = new RecentlyUsed<string, number>({ entriesMax: MISSES_KEPT });
   readonly #topicBuckets = new RecentlyUsed<string, TokenBucket>({ entriesMax: MISSES_KEPT });
-  readonly #brokerBucket = new TokenBucket(BROKER_MISSES_PER_SECOND);
+  readonly #brokerBucket = new TokenBucket(BURST_SECONDS);
   readonly #running = new Map<number, Promise<Finding>>();
   readonly #closing = new AbortController();
   #outage: { readonly undecided: string; probeAtMs: number } | undefined;
@@ -119,15 +120,18 @@ export class SchemaCatalog {
   }
 
   async #rationedLookUp(wanted: SchemaLookup): Promise<Finding> {
-    const ofTopic = this.#topicBuckets.get(wanted.topic) ?? new TokenBucket(TOPIC_MISSES_PER_SECOND);
+    const ofTopic = this.#topicBuckets.get(wanted.topic) ?? new TokenBucket(BURST_SECONDS);
     this.#topicBuckets.set(wanted.topic, ofTopic);
-    const buckets = [ofTopic, this.#brokerBucket];
+    const buckets = [
+      [ofTopic, TOPIC_MISSES_PER_SECOND],
+      [this.#brokerBucket, BROKER_MISSES_PER_SECOND],
+    ] as const;
     const nowMs = this.#ports.clock.nowMs();
-    if (!buckets.every((each) => each.hasToken(nowMs)))
+    if (buckets.some(([bucket, rate]) => bucket.tokens(rate, nowMs) < 1))
       return { undecided: 'too many records have schema ids that are not registered' };
-    for (const each of buckets) each.take();
+    for (const [bucket, rate] of buckets) bucket.take(1, rate, nowMs);
     const found = await this.#lookUp(wanted.id);
-    if (matches(found, wanted)) for (const each of buckets) each.giveBack();
+    if (matches(found, wanted)) for (const [bucket, rate] of buckets) bucket.take(-1, rate, this.#ports.clock.nowMs());
     return found;
   }
 

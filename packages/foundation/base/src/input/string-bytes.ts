@@ -1,4 +1,3 @@
-import { base64Decode, base64Encode } from '../bytes/base64.ts';
 import { utf8Encode } from '../bytes/utf8.ts';
 import { InputError } from './input-error.ts';
 
@@ -15,20 +14,17 @@ export function bytesOfString(given: unknown, format: 'text' | 'hex' | 'base64',
   throw new InputError('bytes', `${what} is not ${format}`, 'check it, or choose another format');
 }
 
+/** `Buffer` stops at a wrong digit, or skips it. So the text is checked here. */
 function hexBytes(text: string): Uint8Array | undefined {
-  if (text.length % 2 !== 0 || /[^\da-f]/i.test(text)) return undefined;
-  return new Uint8Array(text.length / 2).map((_, index) => Number.parseInt(text.slice(2 * index, 2 * index + 2), 16));
+  return text.length % 2 !== 0 || /[^\da-f]/i.test(text) ? undefined : new Uint8Array(Buffer.from(text, 'hex'));
 }
 
 /** Accepts the standard and the URL alphabet, with or without padding. */
 function base64Bytes(text: string): Uint8Array | undefined {
   const digits = text.slice(0, text.endsWith('==') ? -2 : text.endsWith('=') ? -1 : undefined);
-  if (digits.length % 4 === 1 || /[^\w+/-]/.test(digits)) return undefined;
-  const padded = digits
-    .replaceAll('-', '+')
-    .replaceAll('_', '/')
-    .padEnd(Math.ceil(digits.length / 4) * 4, '=');
-  const bytes = base64Decode(padded);
-  // The last digit has spare bits. They are 0 unless the text was cut, or never was base64.
-  return padded.endsWith(base64Encode(bytes.subarray(bytes.length - (bytes.length % 3)))) ? bytes : undefined;
+  const bytes = Buffer.from(digits, 'base64');
+  // This also checks the spare bits of the last digit. They are 0 unless the text was cut, or never was base64.
+  return bytes.toString('base64url') === digits.replaceAll('+', '-').replaceAll('/', '_')
+    ? new Uint8Array(bytes)
+    : undefined;
 }

@@ -90,7 +90,7 @@ export function rawOf(value: unknown, type: AvroType, logical: Logical, walk: Wa
   if (logical.kind === 'duration') return durationBytes(value, walk);
   if (logical.kind === 'uuid') {
     if (typeof value === 'string' && /^[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}$/i.test(value))
-      return Uint8Array.from(value.match(/[\da-f]{2}/gi) ?? [], (hex) => Number.parseInt(hex, 16));
+      return Buffer.from(value.replaceAll('-', ''), 'hex');
     throw walk.misfit('Expected a UUID such as "123e4567-e89b-12d3-a456-426614174000".');
   }
   if (typeof value !== 'string') return value;

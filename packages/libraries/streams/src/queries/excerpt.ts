@@ -2,7 +2,6 @@
  * The instance that has a partition answers with the stored bytes that a query needs, and the instance that was asked
  * decodes them. The result has the types of the codecs wherever the partition is.
  */
-import { fromBinary, toBinary } from '../state/binary.ts';
 import type { CommittedStore } from '../state/task-state.ts';
 import type { ByteEntry } from '../task/byte-store.ts';
 import type { StateQuery, StoreReader } from '../task/task.ts';
@@ -104,9 +103,9 @@ export function placeOf(cursor = '0.'): { readonly partition: number; readonly k
 
 /** Base64 for URLs, without padding. */
 function toText(bytes: Uint8Array): string {
-  return btoa(toBinary(bytes)).replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '');
+  return Buffer.from(bytes).toString('base64url');
 }
 
 function fromText(text: string): Uint8Array {
-  return fromBinary(atob(text.replaceAll('-', '+').replaceAll('_', '/')));
+  return new Uint8Array(Buffer.from(text, 'base64url'));
 }

@@ -1,40 +1,27 @@
-/** Ratio between the widths of neighbouring buckets, which makes percentiles accurate to 2.5 %. */
-const GROWTH = 1.05;
-/** Shorter times count as this. */
-const MS_MIN = 0.1;
-const MS_MAX = 600_000;
-const BUCKETS = Math.ceil(Math.log(MS_MAX / MS_MIN) / Math.log(GROWTH)) + 1;
+import { createHistogram } from 'node:perf_hooks';
 
-/** Distribution of latencies in a few hundred counters, however many latencies there are. */
+/** The histogram counts whole steps. Shorter times count as one step. */
+const STEP_MS = 0.01;
+const STEPS_MAX = 600_000 / STEP_MS;
+
+/** Distribution of latencies, accurate to 1 %. Its size does not depend on their number. */
 export class LatencyHistogram {
-  readonly #buckets = new Uint32Array(BUCKETS);
-  #count = 0;
+  readonly #steps = createHistogram({ lowest: 1, highest: STEPS_MAX, figures: 2 });
 
   get count(): number {
-    return this.#count;
+    return this.#steps.count;
   }
 
   add(ms: number): void {
-    const bucket = Math.round(Math.log(Math.min(Math.max(ms, MS_MIN), MS_MAX) / MS_MIN) / Math.log(GROWTH));
-    this.#buckets[bucket] = (this.#buckets[bucket] ?? 0) + 1;
-    this.#count++;
+    this.#steps.record(Math.min(Math.max(Math.round(ms / STEP_MS), 1), STEPS_MAX));
   }
 
   addAll(other: LatencyHistogram): void {
-    other.#buckets.forEach((count, bucket) => {
-      this.#buckets[bucket] = (this.#buckets[bucket] ?? 0) + count;
-    });
-    this.#count += other.#count;
+    this.#steps.add(other.#steps);
   }
 
   /** Returns the latency that this share of all values does not exceed; undefined if there are no values. */
   percentile(share: number): number | undefined {
-    if (this.#count === 0) return undefined;
-    let left = Math.ceil(this.#count * share);
-    const bucket = this.#buckets.findIndex((count) => {
-      left -= count;
-      return left <= 0;
-    });
-    return MS_MIN * GROWTH ** bucket;
+    return this.count === 0 ? undefined : this.#steps.percentile(100 * share) * STEP_MS;
   }
 }

@@ -128,18 +128,9 @@ export function entriesBetween(
   const [first, end] = [utf8Encode(from), utf8Encode(to)];
   return [...entries]
     .map(([key, value]) => ({ key, value, order: utf8Encode(key) }))
-    .filter(({ order }) => compareBytes(order, first) >= 0 && compareBytes(order, end) < 0)
-    .sort((left, right) => compareBytes(left.order, right.order))
+    .filter(({ order }) => Buffer.compare(order, first) >= 0 && Buffer.compare(order, end) < 0)
+    .sort((left, right) => Buffer.compare(left.order, right.order))
     .map(({ key, value }) => [key, value]);
-}
-
-function compareBytes(left: Uint8Array, right: Uint8Array): number {
-  const length = Math.min(left.length, right.length);
-  for (let index = 0; index < length; index++) {
-    const difference = (left[index] ?? 0) - (right[index] ?? 0);
-    if (difference !== 0) return difference;
-  }
-  return left.length - right.length;
 }
 
 /** Ignores disk errors, because the dead process cannot be told of them. */

@@ -43,8 +43,7 @@ function show(value: unknown): string {
   if (typeof value === 'string')
     return JSON.stringify(value.slice(0, TEXT_SHOWN)) + (value.length > TEXT_SHOWN ? `…(${value.length})` : '');
   if (value instanceof Uint8Array) {
-    const start = [...value.subarray(0, 2 * TEXT_SHOWN)].map((byte) => byte.toString(16).padStart(2, '0'));
-    return `<${start.join('')}>(${value.length})`;
+    return `<${Buffer.from(value.subarray(0, 2 * TEXT_SHOWN)).toString('hex')}>(${value.length})`;
   }
   if (value instanceof Map) return show([...value]);
   if (Array.isArray(value)) {

@@ -1,10 +1,9 @@
-import { type Clock, gauge, type MetricSample, type Timers } from '@moldau/base';
+import { type Clock, gauge, type MetricSample, type Timers, TokenBucket } from '@moldau/base';
 import type { ClientLimit, ClientQuotaKey, QuotaClient, QuotaImage, ReachedLimit } from './client-limit.ts';
 import { ClientThrottle } from './client-throttle.ts';
 import { IdleTable } from './idle-table.ts';
 import { LimitTable } from './limit-table.ts';
 import { SAMPLE_MS, SampledRate } from './sampled-rate.ts';
-import { TokenBucket } from './token-bucket.ts';
 
 // Quotas of clients (KIP-13, KIP-55, KIP-124, KIP-599). A client over its quota is not rejected but slowed down: the
 // broker reads nothing more from its connection until the rate is within the limit again.
@@ -17,6 +16,8 @@ import { TokenBucket } from './token-bucket.ts';
 const RATES_MAX = 10_000;
 /** An unused rate is forgotten after this time, as in Kafka. */
 const RATE_IDLE_MS = 3_600_000;
+/** Unused rate that may accumulate: Kafka's `controller.quota.window.num` samples of a second each. */
+const BURST_SECONDS = 11;
 /** A client that uses too much processing time waits for at most one sample, as in Kafka (KIP-124). */
 const TIME_DELAY_MS_MAX = SAMPLE_MS;
 /**
@@ -30,7 +31,8 @@ const RESPONSE_MS_MAX = 200;
 class QuotaUsage {
   readonly limit: Pick<ClientLimit, 'key' | 'user' | 'clientId'>;
   readonly rate = new SampledRate();
-  readonly bucket = new TokenBucket();
+  /** For rare, uneven events (KIP-599). */
+  readonly bucket = new TokenBucket(BURST_SECONDS);
   readonly throttleMs = new SampledRate();
   /** End of the longest wait, and the limit that caused it. */
   #wait = { untilMs: 0, perSecond: 0 };

@@ -229,9 +229,7 @@ export class RestorePoints implements CoordinatorTask {
     const damaged = await this.#scrub.damageIn(content.image, content.manifests);
     if (coordinator.state.summary.recoveryId !== recoveryId)
       throw abandoned('the storage coordinator has reloaded its state from the bucket; try again');
-    const id = Array.from(coordinator.context.random.bytes(ID_BYTES), (byte) =>
-      byte.toString(16).padStart(2, '0'),
-    ).join('');
+    const id = Buffer.from(coordinator.context.random.bytes(ID_BYTES)).toString('hex');
     const point = {
       ...summaryOf(content),
       id,

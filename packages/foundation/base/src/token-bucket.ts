@@ -1,22 +1,23 @@
-/** Unused rate that may accumulate, in seconds (Kafka's `controller.quota.window.num` samples of a second each). */
-const BURST_S = 11;
-
-/**
- * Limits the rate of rare, uneven events (KIP-599). After a large request the client waits exactly as long as the
- * request has cost, which a {@link SampledRate} does not ensure.
- */
+/** Limits a rate, which may change between calls. After a large request the client waits exactly as long as it has cost. */
 export class TokenBucket {
+  readonly #burstSeconds: number;
   /** Negative while the limit is exceeded. A new bucket is full. */
   #tokens = Number.POSITIVE_INFINITY;
   #atMs = 0;
 
+  /** @param burstSeconds how much unused rate may accumulate */
+  constructor(burstSeconds: number) {
+    this.#burstSeconds = burstSeconds;
+  }
+
   tokens(perSecond: number, nowMs: number): number {
     const added = (perSecond * (nowMs - this.#atMs)) / 1000;
-    this.#tokens = Math.min(perSecond * BURST_S, this.#tokens + added);
+    this.#tokens = Math.min(perSecond * this.#burstSeconds, this.#tokens + added);
     this.#atMs = nowMs;
     return this.#tokens;
   }
 
+  /** A negative count gives tokens back. */
   take(count: number, perSecond: number, nowMs: number): void {
     this.#tokens = this.tokens(perSecond, nowMs) - count;
   }
