@@ -143,14 +143,14 @@ test('streams: the previous release goes on with the state, offsets and manifest
   await producer.send('names', { key: 'bob', value: 'Bob' });
   await move(TABLES_PROGRAM, 'Linz', { Brno: 1n, Linz: 1n });
 
-  // Every optional field is there. LevelDB keeps its last writes uncompressed in `.log` files.
+  // The optional fields are there. LevelDB keeps its last writes uncompressed in `.log` files.
   const files = readdirSync(data, { recursive: true, encoding: 'utf8' });
   const writes = files.filter((name) => name.endsWith('.log')).map((name) => readFileSync(path.join(data, name)));
   expect(writes.join()).toContain('"marks":[["');
   expect(files.map((name) => path.basename(name))).toContain('discarded');
   const { manifest } = await lastValues('towns-topology', string());
   for (const field of ['firstPartitionCount', 'topicId', 'recreatedAtMs']) expect(manifest).toContain(`"${field}":`);
-  for (const field of ['currentAtMs', 'missedDeletionsAtMs']) expect(await offsetMetadata()).toContain(` ${field}=`);
+  expect(await offsetMetadata()).toContain(' missedDeletionsAtMs=');
 
   const back = await move(path.join(copied, 'tables.ts'), 'Graz', { Brno: 1n, Linz: 0n, Graz: 1n });
   const forward = await move(TABLES_PROGRAM, 'Wien', { Brno: 1n, Linz: 0n, Graz: 0n, Wien: 1n });

@@ -246,6 +246,9 @@ describe.each(['grpc', 'kafka'] as const)('admin routes over %s', (protocol) => 
   test('a queue is listed with its dead letters; its jobs are counted only over gRPC', async () => {
     const id = named('queue');
     await filledTopic(id);
+    // Over Kafka's protocol a worker refuses a topic whose retention could delete jobs.
+    await api.ok('PUT', `/topics/${id}/configs/retention.ms`, { value: '-1' });
+    await soon(`/topics/${id}/configs/retention.ms`).toMatchObject({ value: '-1' });
     await using client = createClient({
       bootstrap: protocol === 'grpc' ? cluster.bootstrap : [`kafka://${cluster.kafka[0]}`],
     });
