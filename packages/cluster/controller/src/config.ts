@@ -30,7 +30,7 @@ export interface ControllerConfig {
   readonly times?: Partial<ControllerTimes>;
   readonly raftLimits?: Partial<RaftLimits>;
   /**
-   * For tests: replaces the limit of partitions in the cluster, at every level of `metadata.version`. No setting leads
+   * For tests: replaces the limit of partitions in the cluster. No setting leads
    * here, because the replicas of one broker must stay within the usual limit.
    */
   readonly partitionsMax?: number;

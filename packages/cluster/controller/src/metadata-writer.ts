@@ -22,7 +22,6 @@ import {
   applyBatch,
   type ClusterDelta,
   type ClusterImage,
-  confirmsLeadership,
   decodeBatch,
   decodeSnapshot,
   EMPTY_IMAGE,
@@ -201,13 +200,11 @@ export class MetadataWriter implements QuorumListener {
 
   /**
    * Resolves when this node is known to have led after this call, so that no other controller has changed the state
-   * behind the response. Rejects with NOT_CONTROLLER. Resolves without a check until the feature level lets the voters
-   * answer.
+   * behind the response. Rejects with NOT_CONTROLLER.
    */
   confirmLeadership(): Promise<void> {
     assert(this.#quorum !== undefined, 'a leader has a quorum');
-    const isAsked = confirmsLeadership(this.#committed.features);
-    return isAsked ? this.#quorum.confirmLeadership() : Promise.resolve();
+    return this.#quorum.confirmLeadership();
   }
 
   /**

@@ -74,7 +74,7 @@ export interface QuorumNode {
   /**
    * Resolves when a majority has confirmed, since this call, that it follows this node, which proves that no other
    * leader had been elected. One round trip serves all callers that wait meanwhile. Rejects with NOT_CONTROLLER when
-   * this node does not lead. Only allowed when every voter can answer: see `confirmsLeadership` of the metadata.
+   * this node does not lead.
    */
   confirmLeadership(): Promise<void>;
   /** Asks every voter for its features, including this node. */

@@ -1,5 +1,5 @@
 import { errorNumber } from '@moldau/base';
-import { type ClusterImage, EMPTY_IMAGE, encodeBatch } from '@moldau/metadata';
+import { EMPTY_IMAGE, encodeBatch } from '@moldau/metadata';
 import { type Acl, AclFilter } from '@moldau/proto';
 import { expect, test } from 'vitest';
 import { createAcls, deleteAcls } from '../src/managers/acls.ts';
@@ -17,31 +17,20 @@ const ACL: Acl = {
 const ANY = AclFilter.create({ resourceType: 'any', patternType: 'any', operation: 'any', permission: 'any' });
 const TOO_MANY = errorNumber('POLICY_VIOLATION');
 
-function atLevel(level: number): ClusterImage {
-  return apply(EMPTY_IMAGE, [{ record: { kind: 'featureLevel', value: { name: 'metadata.version', level } } }]);
-}
-
 function many(length: number, fields: (index: number) => Partial<Acl>): Acl[] {
   return Array.from({ length }, (_, index) => ({ ...ACL, ...fields(index) }));
 }
 
-test('ACLs: none is written below level 7', () => {
-  expect(rejected(() => createAcls(atLevel(6), { acls: [ACL] })).code).toBe('UNSUPPORTED_VERSION');
-});
-
-test('ACLs: none for a subnet is written below level 17', () => {
-  const request = { acls: [{ ...ACL, host: '10.0.0.0/8' }] };
-  const { records, respond } = createAcls(atLevel(16), request);
-  expect([records, respond(1).outcomes[0]?.errorCode]).toEqual([[], errorNumber('UNSUPPORTED_VERSION')]);
-  expect(createAcls(atLevel(17), request).records).toHaveLength(1);
-});
-
-test('ACLs: one for a team is stored below level 17, as by earlier versions', () => {
-  expect(createAcls(atLevel(16), { acls: [{ ...ACL, principal: 'Group:ops' }] }).records).toHaveLength(1);
+test('ACLs: one may name a subnet or a team', () => {
+  const acls = [
+    { ...ACL, host: '10.0.0.0/8' },
+    { ...ACL, principal: 'Group:ops' },
+  ];
+  expect(createAcls(EMPTY_IMAGE, { acls }).records).toHaveLength(2);
 });
 
 test('ACLs: a filter with an unknown value deletes nothing', () => {
-  const image = apply(atLevel(7), createAcls(atLevel(7), { acls: [ACL] }).records);
+  const image = apply(EMPTY_IMAGE, createAcls(EMPTY_IMAGE, { acls: [ACL] }).records);
   const { records, respond } = deleteAcls(image, { filters: [{ ...ANY, operation: 'unspecified' }] });
   expect([records, respond(1).results[0]?.outcome?.errorCode]).toEqual([[], errorNumber('INVALID_REQUEST')]);
 });
@@ -50,20 +39,20 @@ test('ACLs: the largest request fits into a log entry, and larger ones are rejec
   const named = (count: number, length: number) => ({
     acls: many(count, (index) => ({ resourceName: `${index}`.padEnd(length, '語') })),
   });
-  expect(encodeBatch(createAcls(atLevel(7), named(10_000, 194)).records, 0).length).toBeLessThan(7 * 1024 * 1024);
+  expect(encodeBatch(createAcls(EMPTY_IMAGE, named(10_000, 194)).records, 0).length).toBeLessThan(7 * 1024 * 1024);
   for (const request of [named(10_000, 195), named(10_001, 5)])
-    expect(rejected(() => createAcls(atLevel(7), request)).code).toBe('POLICY_VIOLATION');
+    expect(rejected(() => createAcls(EMPTY_IMAGE, request)).code).toBe('POLICY_VIOLATION');
 });
 
 test('ACLs: the hosts of one principal on one resource are limited', () => {
-  const { outcomes } = createAcls(atLevel(7), { acls: many(1001, (index) => ({ host: `::${index}` })) }).respond(1);
+  const { outcomes } = createAcls(EMPTY_IMAGE, { acls: many(1001, (index) => ({ host: `::${index}` })) }).respond(1);
   expect(outcomes.slice(-2).map(({ errorCode }) => errorCode)).toEqual([0, TOO_MANY]);
 });
 
 test('ACLs: a full cluster rejects more, and bounds the work of a deletion', () => {
   const acls = many(100_000, (index) => ({ resourceName: `t${index}` }));
   const image = apply(
-    atLevel(7),
+    EMPTY_IMAGE,
     acls.map((value) => ({ record: { kind: 'acl', value } })),
   );
   const codes = (filters: readonly AclFilter[]) =>

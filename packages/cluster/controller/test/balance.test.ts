@@ -32,9 +32,7 @@ function create(image: ClusterImage, topic: Partial<NewTopic>) {
 
 /** Four brokers, and 40 partitions on the first two. */
 function uneven(): ClusterImage {
-  const image = apply(cluster(4), [
-    { record: { kind: 'featureLevel', value: { name: 'metadata.version', level: 8 } } },
-  ]);
+  const image = apply(cluster(4), []);
   const assignments = Array.from({ length: 40 }, (_, partition) => ({ partition, brokerIds: [1, 2] }));
   return create(image, { name: 'prices', assignments }).after;
 }
@@ -122,11 +120,8 @@ describe('cordon', () => {
     expect([isCordoned(image, 3), isCordoned(gone, 3)]).toEqual([true, false]);
   });
 
-  test('a single directory needs level 14, and leaves the broker open', () => {
-    expect(alter(uneven(), 'cordoned.log.dirs', '/data', 3).message).toContain('needs level 14');
-    const image = apply(uneven(), [
-      { record: { kind: 'featureLevel', value: { name: 'metadata.version', level: 14 } } },
-    ]);
+  test('a single directory leaves the broker open', () => {
+    const image = uneven();
     expect(alter(image, 'cordoned.log.dirs', 'data', 3).message).toContain('absolute paths');
     const { after, message } = alter(image, 'cordoned.log.dirs', '/data', 3);
     expect([message, isCordoned(after, 3)]).toEqual(['', false]);
@@ -136,12 +131,4 @@ describe('cordon', () => {
 test('unregister: with onlyIfEmpty a broker that has replicas stays', () => {
   const error = rejected(() => unregisterBroker(fence(uneven(), 2), { brokerId: 2, onlyIfEmpty: true }));
   expect(error.message).toContain('still has replicas');
-});
-
-test.each<[string, string, number?]>([
-  ['cordoned.log.dirs', '*', 1],
-  ['reassignment.throttled.rate', '1000'],
-  ['auto.replica.rebalance.enable', 'true'],
-])('balance: %s needs level 8', (name, value, brokerId) => {
-  expect(alter(cluster(), name, value, brokerId).message).toContain('needs level 8');
 });

@@ -1,5 +1,5 @@
 import { present } from '@moldau/base';
-import { type ClusterImage, METADATA_VERSION, tokenRecord } from '@moldau/metadata';
+import { type ClusterImage, tokenRecord } from '@moldau/metadata';
 import type { CreateDelegationTokenRequest } from '@moldau/proto';
 import { describe, expect, test } from 'vitest';
 import { createDelegationToken, setDelegationTokenExpiry } from '../src/managers/delegation-tokens.ts';
@@ -14,17 +14,13 @@ const WANTED = {
   maxLifetimeMs: 500,
 };
 
-function atLevel(level: number): ClusterImage {
-  return { ...cluster(), features: new Map([[METADATA_VERSION, level]]) };
-}
-
 function create(before: ClusterImage, wallMs: number, request: Partial<CreateDelegationTokenRequest> = {}) {
   const decision = createDelegationToken(before, { ...WANTED, ...request }, { random, wallMs });
   return { image: apply(before, decision.records), token: present(decision.respond(1).token, 'a token') };
 }
 
 describe('delegation tokens', () => {
-  const { image, token } = create(atLevel(7), 1000);
+  const { image, token } = create(cluster(), 1000);
   const expiryAfter = (principal: string, periodMs: number, wallMs = 1050, tokenId = token.tokenId) => {
     const { records } = setDelegationTokenExpiry(image, { tokenId, principal, periodMs }, wallMs);
     return apply(image, records).tokens.get(tokenId)?.expiryTimestampMs;
@@ -48,15 +44,10 @@ describe('delegation tokens', () => {
     expect([1099, 1100].map((wallMs) => create(image, wallMs).image.tokens.has(token.tokenId))).toEqual([true, false]);
   });
 
-  test('tokens wait for level 7', () => {
-    const old = atLevel(6);
-    expect(rejected(() => create(old, 1000)).code).toBe('UNSUPPORTED_VERSION');
-  });
-
   test('the size of a token and the number of live tokens are limited', () => {
     const holding = (count: number) =>
       apply(
-        atLevel(7),
+        cluster(),
         Array.from({ length: count }, (_, id) => tokenRecord({ ...token, tokenId: `${id}` })),
       );
     expect(rejected(() => create(image, 1000, { renewers: ['x'.repeat(4096)] })).code).toBe('INVALID_REQUEST');

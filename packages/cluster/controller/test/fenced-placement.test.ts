@@ -8,11 +8,9 @@ import { apply, cluster, context, demote, registration, state } from './images.t
 /** Returns a cluster with one broker for each rack, from broker 1 on. */
 function clusterOf(racks: readonly string[], fenced: readonly number[]): ClusterImage {
   const records = racks.map((rack, index): MetadataRecord => {
-    const features = [{ name: 'metadata.version', minLevel: 1, maxLevel: 8 }];
-    return { record: { kind: 'registerBroker', value: registration(index + 1, { rack, features }) } };
+    return { record: { kind: 'registerBroker', value: registration(index + 1, { rack }) } };
   });
-  const level: MetadataRecord = { record: { kind: 'featureLevel', value: { name: 'metadata.version', level: 8 } } };
-  const image = apply(cluster(0), [...records, level]);
+  const image = apply(cluster(0), records);
   return apply(
     image,
     racks.map((_, index) => state(image, index + 1, fenced.includes(index + 1))),

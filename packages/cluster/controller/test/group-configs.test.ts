@@ -1,12 +1,11 @@
-import { METADATA_VERSION } from '@moldau/metadata';
 import { ConfigChange } from '@moldau/proto';
 import { expect, test } from 'vitest';
 import { alterConfigs } from '../src/managers/configs.ts';
 import { cluster, context } from './images.ts';
 
 /** Returns the message of the rejection; empty if the value is accepted. */
-function rejectionOf(level: number, name: string, value: string | undefined): string | undefined {
-  const image = { ...cluster(), features: new Map([[METADATA_VERSION, level]]) };
+function rejectionOf(name: string, value: string | undefined): string | undefined {
+  const image = cluster();
   const changes = [ConfigChange.create({ resourceType: 'group', resourceName: 'g', name, value })];
   return alterConfigs(image, { changes, resources: [], validateOnly: false }, context()).respond(1).outcomes[0]
     ?.message;
@@ -23,13 +22,12 @@ test.each([
     ['by_duration:PT1H', 'by_duration:p2dt3m0,5s'],
     ['none', 'by_duration:', 'by_duration:P', 'by_duration:P1DT', 'by_duration:P1M', 'by_duration:-PT1H'],
   ],
-])('group configs: %s has the values of Kafka, from level 10 on', (name, valid, invalid) => {
+])('group configs: %s has the values of Kafka', (name, valid, invalid) => {
   for (const value of valid) {
-    expect(rejectionOf(10, name, value), value).toBe('');
-    expect(rejectionOf(9, name, value), value).toContain('needs level 10');
+    expect(rejectionOf(name, value), value).toBe('');
   }
-  for (const value of invalid) expect(rejectionOf(10, name, value), value).toContain('is not valid');
-  expect(rejectionOf(9, name, undefined)).toBe('');
+  for (const value of invalid) expect(rejectionOf(name, value), value).toContain('is not valid');
+  expect(rejectionOf(name, undefined)).toBe('');
 });
 
 test.each([
@@ -38,6 +36,6 @@ test.each([
   ['errors.deadletterqueue.topic.name', '', /^$/],
   ['errors.deadletterqueue.topic.name', 'dlq jobs', /not allowed/],
   ['errors.deadletterqueue.topic.name', '__jobs', /begins with "__"/],
-])('group configs: %s=%s at level 6 is answered with %s', (name, value, response) => {
-  expect(rejectionOf(6, name, value)).toMatch(response);
+])('group configs: %s=%s  is answered with %s', (name, value, response) => {
+  expect(rejectionOf(name, value)).toMatch(response);
 });

@@ -24,7 +24,7 @@ export function registration(brokerId: number, fields: Partial<RegisterBrokerRec
     host: '',
     directories: [{ directoryId: `directory-${brokerId}`, verdict: 'clean' }],
     offlineDirectories: [],
-    features: [{ name: 'metadata.version', minLevel: 1, maxLevel: 1 }],
+    features: [{ name: 'metadata.version', minLevel: 18, maxLevel: 18 }],
     brokerEpoch: 0,
     ...fields,
   };
@@ -52,7 +52,7 @@ export function demote(image: ClusterImage, brokerId: number): ClusterImage {
 export function cluster(count = 3): ClusterImage {
   const founded = apply(EMPTY_IMAGE, [
     { record: { kind: 'cluster', value: { clusterId: 'moldau' } } },
-    { record: { kind: 'featureLevel', value: { name: 'metadata.version', level: 1 } } },
+    { record: { kind: 'featureLevel', value: { name: 'metadata.version', level: 18 } } },
   ]);
   const ids = Array.from({ length: count }, (_, index) => index + 1);
   const registered = ids.reduce(

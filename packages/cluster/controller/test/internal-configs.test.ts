@@ -5,7 +5,7 @@ import { alterConfigs } from '../src/managers/configs.ts';
 import { createTopics } from '../src/managers/topics.ts';
 import { apply, cluster, context } from './images.ts';
 
-const EMPTY = apply(cluster(), [{ record: { kind: 'featureLevel', value: { name: 'metadata.version', level: 17 } } }]);
+const EMPTY = cluster();
 const REPLICATED = { name: 'durability', value: 'replicated' };
 const BY_DEFAULT = { resourceType: 'cluster', resourceName: '', ...REPLICATED } as const;
 const SAFE = { durability: 'flushed', 'cleanup.policy': 'compact' };

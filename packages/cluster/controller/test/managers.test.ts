@@ -84,7 +84,7 @@ describe('create topics', () => {
     expect(topicByName(apply(image, decision.records), 'fine')).toBeDefined();
   });
 
-  test('the limit of partitions that a test sets also holds at a low level', () => {
+  test('the limit of partitions  that a test sets holds', () => {
     const topics = [newTopic('fits'), newTopic('beyond')];
     const decision = createTopics(cluster(), { topics, validateOnly: false }, { ...context(), partitionsMax: 5 });
     const outcomes = decision.respond(1).topics.map(({ outcome }) => outcome);
@@ -247,7 +247,7 @@ describe('broker registration', () => {
     ['a label that is too long', request({ rack: 'x'.repeat(300) }), 'INVALID_REQUEST', /longer than 255/],
     [
       'an unsupported feature level',
-      request({ features: [{ name: 'metadata.version', minLevel: 2, maxLevel: 3 }] }),
+      request({ features: [{ name: 'metadata.version', minLevel: 19, maxLevel: 19 }] }),
       'UNSUPPORTED_VERSION',
       /Run a version that does/,
     ],
@@ -263,15 +263,11 @@ describe('broker registration', () => {
     expect(error.message).toMatch(message);
   });
 
-  test.each([
-    [3, []],
-    [4, [{ name: 'INTERNAL', address: 'a:9092' }]],
-  ])('at metadata.version %i the registration has these Kafka listeners: %j', (level, written) => {
-    const image = { ...cluster(), features: new Map([['metadata.version', level]]) };
-    const features = [{ name: 'metadata.version', minLevel: 1, maxLevel: 4 }];
-    const sent = request({ features, kafkaListeners: [{ name: 'INTERNAL', address: 'a:9092' }] }, '', 9);
-    const [first] = registerBroker(image, sent).records;
-    expect(first?.record).toMatchObject({ kind: 'registerBroker', value: { kafkaListeners: written } });
+  test('the registration keeps its Kafka listeners', () => {
+    const kafkaListeners = [{ name: 'INTERNAL', address: 'a:9092' }];
+    const sent = request({ kafkaListeners }, '', 9);
+    const [first] = registerBroker(cluster(), sent).records;
+    expect(first?.record).toMatchObject({ kind: 'registerBroker', value: { kafkaListeners } });
   });
 
   test('another disk is accepted once the old run is fenced', () => {
@@ -681,24 +677,24 @@ test('feature levels: a level rises when all nodes support it, and never falls',
   const levels = (...maxLevels: readonly (number | undefined)[]): VoterFeatures[] =>
     maxLevels.map((maxLevel, index) => ({
       nodeId: 11 + index,
-      features: maxLevel === undefined ? undefined : [{ name: 'metadata.version', minLevel: 1, maxLevel }],
+      features: maxLevel === undefined ? undefined : [{ name: 'metadata.version', minLevel: 18, maxLevel }],
     }));
   const update = (level: number, ...voters: readonly (number | undefined)[]): MetadataRecord[] => [
     ...updateFeatures(image, { name: 'metadata.version', level, validateOnly: false }, levels(...voters)).records,
   ];
-  expect(update(1, 1, 1, 1)).toEqual([]);
-  const features = [{ name: 'metadata.version', minLevel: 1, maxLevel: 2 }];
+  expect(update(18, 18, 18, 18)).toEqual([]);
+  const features = [{ name: 'metadata.version', minLevel: 18, maxLevel: 19 }];
   const everybody = [1, 2, 3].reduce((before, id) => {
     const value = registration(id, { incarnationId: `newer-${id}`, features });
     return apply(before, [{ record: { kind: 'registerBroker', value } }]);
   }, image);
   const asked = (validateOnly: boolean): number =>
-    updateFeatures(everybody, { name: 'metadata.version', level: 2, validateOnly }, levels(2, 2, 2)).records.length;
+    updateFeatures(everybody, { name: 'metadata.version', level: 19, validateOnly }, levels(19, 19, 19)).records.length;
   expect([asked(false), asked(true)]).toEqual([1, 0]);
-  expect(rejected(() => update(2, 2, 1, 2)).message).toMatch(/Controller 12 does not support .* Upgrade it first/);
-  expect(rejected(() => update(2, 2, 2, undefined)).message).toMatch(/Controller 13 does not answer/);
-  expect(rejected(() => update(2, 2, 2, 2)).message).toMatch(/Broker 1 does not support/);
-  expect(rejected(() => update(0, 1, 1, 1)).code).toBe('INVALID_UPDATE_VERSION');
+  expect(rejected(() => update(19, 19, 18, 19)).message).toMatch(/Controller 12 does not support .* Upgrade it first/);
+  expect(rejected(() => update(19, 19, 19, undefined)).message).toMatch(/Controller 13 does not answer/);
+  expect(rejected(() => update(19, 19, 19, 19)).message).toMatch(/Broker 1 does not support/);
+  expect(rejected(() => update(17, 18, 18, 18)).code).toBe('INVALID_UPDATE_VERSION');
 });
 
 test('producer ids: blocks never overlap', () => {

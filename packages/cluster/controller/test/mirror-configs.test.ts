@@ -13,27 +13,20 @@ import { withFailovers } from '../src/managers/failovers.ts';
 import { createTopics } from '../src/managers/topics.ts';
 import { apply, cluster, context } from './images.ts';
 
-function atLevel(level: number): ClusterImage {
-  return apply(cluster(), [{ record: { kind: 'featureLevel', value: { name: 'metadata.version', level } } }]);
-}
-
 function createCopy(image: ClusterImage, name: string): ReturnType<typeof createTopics> {
   const configs = new Map([['mirror.state', 'mirroring']]);
   const topics = [NewTopic.create({ name, partitions: 1, replicationFactor: 1, configs })];
   return createTopics(image, { topics, validateOnly: false }, context());
 }
 
-test.each([
-  [7, 't', 'level 8'],
-  [8, '__consumer_offsets', 'internal state'],
-])('mirror configs: are rejected at level %i for topic %s', (level, name, reason) => {
-  const { records, respond } = createCopy(atLevel(level), name);
+test('mirror configs: are rejected for an internal topic', () => {
+  const { records, respond } = createCopy(cluster(), '__consumer_offsets');
   expect(records).toEqual([]);
-  expect(respond(0).topics[0]?.outcome?.message).toContain(reason);
+  expect(respond(0).topics[0]?.outcome?.message).toContain('internal state');
 });
 
 test('mirror configs: are described as read-only where they are set, and outlast a replacement of all configs', () => {
-  const image = apply(atLevel(8), createCopy(atLevel(8), 't').records);
+  const image = apply(cluster(), createCopy(cluster(), 't').records);
   const described = describeConfigs(image, { type: 'topic', name: 't' }).filter(({ name }) =>
     name.startsWith('mirror.'),
   );
@@ -47,16 +40,14 @@ const STOPPED_COPY = { 'mirror.state': 'stopped', 'mirror.source.topic.id': 'id'
 const IN_2027 = 1_798_761_600_000;
 
 test.each([
-  ['a copy continues at the second of its failover', 17, STOPPED_COPY, IN_2027, 220_924_800],
-  ['a clock that is far behind lowers no epoch', 17, STOPPED_COPY, 0, 2],
-  ['a clock that is far ahead leaves epochs', 17, STOPPED_COPY, 10 * IN_2027, 2e9],
-  ['it is above a noted one', 18, { ...STOPPED_COPY, 'mirror.source.epoch': '220925800' }, IN_2027, 220_925_900],
-  ['a note counts for a day', 18, { ...STOPPED_COPY, 'mirror.source.epoch': '2147483647' }, IN_2027, 221_011_200],
-  ['level 17 takes no note', 17, { ...STOPPED_COPY, 'mirror.source.epoch': '220925800' }, IN_2027, 220_924_800],
-  ['nothing is written below level 17', 16, STOPPED_COPY, IN_2027, undefined],
-  ['a source that is opened again has none', 17, { 'mirror.state': 'stopped' }, IN_2027, undefined],
-])('failover epoch: %s', (_, level, configs, wallMs, failoverEpoch) => {
-  let image = apply(atLevel(level), createCopy(atLevel(level), 't').records);
+  ['a copy continues at the second of its failover', STOPPED_COPY, IN_2027, 220_924_800],
+  ['a clock that is far behind lowers no epoch', STOPPED_COPY, 0, 2],
+  ['a clock that is far ahead leaves epochs', STOPPED_COPY, 10 * IN_2027, 2e9],
+  ['it is above a noted one', { ...STOPPED_COPY, 'mirror.source.epoch': '220925800' }, IN_2027, 220_925_900],
+  ['a note counts for a day', { ...STOPPED_COPY, 'mirror.source.epoch': '2147483647' }, IN_2027, 221_011_200],
+  ['a source that is opened again has none', { 'mirror.state': 'stopped' }, IN_2027, undefined],
+])('failover epoch: %s', (_, configs, wallMs, failoverEpoch) => {
+  let image = apply(cluster(), createCopy(cluster(), 't').records);
   for (const [name, value] of [...Object.entries(configs), ['mirror.state', undefined] as const]) {
     const changes = [ConfigChange.create({ resourceType: 'topic', resourceName: 't', name, value })];
     const decision = alterConfigs(image, AlterConfigsRequest.create({ changes }), context());

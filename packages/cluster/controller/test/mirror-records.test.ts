@@ -35,8 +35,8 @@ import { apply, cluster, context } from './images.ts';
 const TOPICS = ['t', 'u'];
 const scope = MirrorScope.create({ topics: ['*'], groups: ['*'], excludedGroups: ['own'], copiesQueues: true });
 
-function atLevel(level = 18): ClusterImage {
-  const image = apply(cluster(), [{ record: { kind: 'featureLevel', value: { name: 'metadata.version', level } } }]);
+function withTopics(): ClusterImage {
+  const image = cluster();
   const topics = TOPICS.map((name) => NewTopic.create({ name, partitions: 1, replicationFactor: 1 }));
   return apply(image, createTopics(image, { topics, validateOnly: false }, context()).records);
 }
@@ -64,19 +64,15 @@ function transit(image: ClusterImage, fields: Partial<MirrorTransition>, wallMs?
 
 const closed = (image: ClusterImage): string[] => TOPICS.filter((topic) => topicMirrorState(image, topic) !== 'none');
 
-test('mirror records: none is written below level 18', () => {
-  expect(() => fenced(atLevel(17), { generation: 1, state: 'final' })).toThrow('level 18');
-});
-
 test('mirror records: the sample of level 18 is applied, and a snapshot keeps it', () => {
   const sample = '0801 121d d2011a 0a026472 120170 1a06 0804 1003 1805 2209 0807 1a030a012a 2004';
-  const image = apply(atLevel(), decodeBatch(Buffer.from(sample.replaceAll(' ', ''), 'hex')).records);
+  const image = apply(withTopics(), decodeBatch(Buffer.from(sample.replaceAll(' ', ''), 'hex')).records);
   expect(image.mirrors.get('dr/p')).toMatchObject({
     target: { phase: 'taken-over', turn: 3, generation: 5 },
     fence: { generation: 7, scope: { topics: ['*'] }, state: 'final' },
   });
   const loaded = decodeSnapshot(encodeSnapshot(image));
-  expect([diffImages(atLevel(), loaded).mirrors, diffImages(image, loaded).mirrors]).toEqual([['dr/p'], []]);
+  expect([diffImages(withTopics(), loaded).mirrors, diffImages(image, loaded).mirrors]).toEqual([['dr/p'], []]);
 });
 
 test('mirror records: each field of level 18 is read as it was stored', () => {
@@ -103,7 +99,7 @@ test('mirror records: a raised epoch refuses the earlier requests of its kind, a
   const raised = (image: ClusterImage, [epoch, listOffset]: readonly [number, number]): ClusterImage =>
     transit(image, { event: 'raise-epoch', turn: 0, itemEpoch: { kind: 'acls', epoch, listOffset } });
   // The offsets fall when `__mirrors` is created again. The last request is late.
-  const second = raised(raised(transit(atLevel(), { event: 'adopt', phase: 'copying' }), [1, 900]), [2, 7]);
+  const second = raised(raised(transit(withTopics(), { event: 'adopt', phase: 'copying' }), [1, 900]), [2, 7]);
   const image = raised(second, [1, 900]);
   expect(image.mirrors.get('dr/p')?.target?.itemEpochs).toEqual([{ kind: 'acls', epoch: 2, listOffset: 7 }]);
   const check = (kind: 'acls' | 'users', epoch: number) => () =>
@@ -117,7 +113,7 @@ test('mirror records: a raised epoch refuses the earlier requests of its kind, a
 test('mirror records: queues stop before groups, and an excluded group goes on', () => {
   const stopped = (state: MirrorFence['state'], group: string): string[] =>
     (['queues', 'groups'] as const).filter((kind) =>
-      closesGroup(closedGroups(fenced(atLevel(), { generation: 1, state }), 't', kind), group),
+      closesGroup(closedGroups(fenced(withTopics(), { generation: 1, state }), 't', kind), group),
     );
   expect([stopped('closing', 'g'), stopped('final', 'g'), stopped('final', 'own')]).toEqual([
     ['queues'],
@@ -127,7 +123,7 @@ test('mirror records: queues stop before groups, and an excluded group goes on',
 });
 
 test('mirror records: an abort opens nothing that another mirror, an earlier one or an older command has closed', () => {
-  const closing = fenced(atLevel(), { generation: 1, state: 'closing' });
+  const closing = fenced(withTopics(), { generation: 1, state: 'closing' });
   const abort = { generation: 3, state: 'open' } as const;
   expect(closed(fenced(closing, abort))).toEqual([]);
   expect(closed(fenced(closing, abort, 'other'))).toEqual(TOPICS);
@@ -142,7 +138,7 @@ test('mirror records: an abort opens nothing that another mirror, an earlier one
 });
 
 test('mirror records: a commit has no effect in another turn, and is refused long after its deadline', () => {
-  const copying = transit(atLevel(), { event: 'adopt', phase: 'copying' });
+  const copying = transit(withTopics(), { event: 'adopt', phase: 'copying' });
   const begun = transit(copying, { event: 'begin', move: MirrorMove.create({ timeoutMs: 1_000 }) });
   expect(transit(begun, { event: 'commit', turn: 1 }).mirrors).toBe(begun.mirrors);
   expect(() => transit(begun, { event: 'commit' }, 86_400_000)).toThrow('passed the time');
@@ -151,7 +147,7 @@ test('mirror records: a commit has no effect in another turn, and is refused lon
 test('mirror records: in any order of late fences, the source ends closed for exactly what moves or has moved', () => {
   const random = new SimRandom(1);
   const any = <T>(items: readonly T[]): T => items[random.uint32() % items.length] as T;
-  const empty = atLevel();
+  const empty = withTopics();
   for (let run = 0; run < 300; run++) {
     let [source, target] = [empty, transit(empty, { event: 'adopt', phase: 'copying' })];
     const sent: MirrorFence[] = [];
@@ -184,14 +180,14 @@ test('mirror records: in any order of late fences, the source ends closed for ex
 
 test('mirror records: a fence of one topic from the future does not outrank that of the whole mirror', () => {
   const narrow = MirrorScope.create({ topics: ['u'] });
-  const taken = fenced(atLevel(), { generation: 1e9, term: 9, scope: narrow, state: 'open' });
+  const taken = fenced(withTopics(), { generation: 1e9, term: 9, scope: narrow, state: 'open' });
   expect(closed(fenced(taken, { generation: 1, state: 'final' }))).toEqual(TOPICS);
 });
 
 test('mirror records: a step closes 10,000 topics in one batch, and they can be opened by name', () => {
   const topics = Array.from({ length: 10_000 }, (_, index) => `topic-${index}`);
   const image = apply(
-    atLevel(),
+    withTopics(),
     topics.map((name) => ({ record: { kind: 'topic', value: { topicId: name, name } } })),
   );
   const step = { scope: MirrorScope.create({ topics }) };
@@ -205,7 +201,7 @@ const only = (topic: string): MirrorScope => MirrorScope.create({ topics: [topic
 const opened = (image: ClusterImage, topics: string[]) => alter(image, { kind: 'opening', value: { topics } });
 
 test.each([[[]], [['t']]])('mirror records: later steps leave alone what an operator has opened: %j', (topics) => {
-  const moved = fenced(atLevel(), { generation: 1, state: 'open', scope: only('t'), movedTopics: ['t'] });
+  const moved = fenced(withTopics(), { generation: 1, state: 'open', scope: only('t'), movedTopics: ['t'] });
   const next = fenced(opened(moved, topics), { generation: 2, state: 'closing', scope: only('u'), movedTopics: ['t'] });
   const last = fenced(next, { generation: 3, state: 'open', scope: only('u'), movedTopics: ['t', 'u'] });
   expect([closed(next), closed(last)]).toEqual([['u'], ['u']]);
@@ -213,14 +209,14 @@ test.each([[[]], [['t']]])('mirror records: later steps leave alone what an oper
 });
 
 test('mirror records: a topic that was opened on its own is open again after the abort of another mirror', () => {
-  const open = opened(fenced(atLevel(), { generation: 1, state: 'final' }), ['t']);
+  const open = opened(fenced(withTopics(), { generation: 1, state: 'final' }), ['t']);
   const closing = fenced(open, { generation: 2, state: 'closing', scope: only('t') }, 'other');
   expect(closed(fenced(closing, { generation: 3, state: 'open', scope: only('t') }, 'other'))).toEqual(['u']);
 });
 
 test.each([[[]], [['v']]])('mirror records: an old fence stays void for what has come back: %j', (topics) => {
   const move = MirrorMove.create({ topics });
-  let image = fenced(atLevel(), { generation: 1, state: 'final' }, 'other');
+  let image = fenced(withTopics(), { generation: 1, state: 'final' }, 'other');
   for (const event of ['adopt', 'force', 'opened', 'delete'] as const)
     image = transit(image, { event, phase: 'copying', move });
   expect([closingMirrors(image, 'v').length, closingMirrors(image, 'w').length]).toEqual([0, topics.length]);
@@ -228,7 +224,7 @@ test.each([[[]], [['v']]])('mirror records: an old fence stays void for what has
 
 test('mirror records: a fence closes a former copy that was opened by its config', () => {
   const value = { resourceType: 'topic', resourceName: 't', name: 'mirror.source.topic.id', value: 'x' } as const;
-  const closing = fenced(apply(atLevel(), [{ record: { kind: 'config', value } }]), {
+  const closing = fenced(apply(withTopics(), [{ record: { kind: 'config', value } }]), {
     generation: 1,
     state: 'closing',
   });
@@ -237,17 +233,17 @@ test('mirror records: a fence closes a former copy that was opened by its config
 
 test.each([-3_600_000, 3_600_000])('mirror records: a source times a fence by its own clock: %i ms', (skewMs) => {
   const value = MirrorFence.create({ scope, generation: 1e9 + skewMs, state: 'closing' });
-  const records = [...alter(atLevel(), { kind: 'fence', value }, 'p', 1e9).mirrors.values()];
+  const records = [...alter(withTopics(), { kind: 'fence', value }, 'p', 1e9).mirrors.values()];
   const counts = [1_000, 31_000].map((ms) => records.flatMap((each) => failoverProblems(each, 1e9 + ms)).length);
   expect(counts).toEqual([0, 1]);
 });
 
 test('mirror records: opening a standby advises a failover', () => {
-  expect(() => opened(transit(atLevel(), { event: 'adopt', phase: 'copying' }), [])).toThrow('failover dr --force');
+  expect(() => opened(transit(withTopics(), { event: 'adopt', phase: 'copying' }), [])).toThrow('failover dr --force');
 });
 
 test('mirror records: a failover that has failed stays a problem while a copier tries again', () => {
-  let image = atLevel();
+  let image = withTopics();
   for (const event of ['adopt', 'begin', 'release', 'claim'] as const)
     image = transit(image, { event, phase: 'copying', failure: 'the source does not answer' });
   const problems = [...image.mirrors.values()].flatMap((each) => failoverProblems(each, 0));
@@ -263,7 +259,7 @@ test.each([
     advice: 'dr --topics t --fence --accept-loss again. If the source is gone, add --force',
   },
 ] as const)('mirror records: the advice repeats a failover with its flags: $advice', ({ event, move, advice }) => {
-  let image = atLevel();
+  let image = withTopics();
   for (const each of ['adopt', event, 'release'] as const)
     image = transit(image, { event: each, phase: 'copying', move: MirrorMove.create(move) });
   const problems = [...image.mirrors.values()].flatMap((each) => failoverProblems(each, 0));
@@ -274,7 +270,10 @@ test('mirror records: opening a source includes a step from before level 18', ()
   const changes = Object.entries({ 'mirror.state': 'stopped', 'mirror.link': 'dr' }).map(([name, value]) =>
     ConfigChange.create({ resourceType: 'topic', resourceName: 't', name, value }),
   );
-  const old = apply(atLevel(), alterConfigs(atLevel(), AlterConfigsRequest.create({ changes }), context()).records);
+  const old = apply(
+    withTopics(),
+    alterConfigs(withTopics(), AlterConfigsRequest.create({ changes }), context()).records,
+  );
   const moved = fenced(old, { generation: 1, state: 'final', scope: { ...scope, excludedTopics: ['t'] } });
   expect([closed(moved), closed(opened(moved, [])), closed(opened(moved, ['t']))]).toEqual([TOPICS, [], ['u']]);
 });

@@ -109,15 +109,15 @@ test.each([
   expect(new Scene().declare(RULES).alter(change)).toMatch(outcome);
 });
 
-test.each([17, 18])('queue declaration: replacing all configs leaves a queue of configs alone at level %i', (level) => {
-  const scene = new Scene(level);
+test('queue declaration: replacing all configs leaves a queue of configs alone', () => {
+  const scene = new Scene();
   for (const change of ['topic q queue.groups q', 'group q share.order key', 'topic q retention.ms 5'])
     scene.alter(change);
   for (const change of ['topic q max.message.bytes 2000000', 'group q normal.wait.ms 5'])
     expect(scene.alter(change, { replace: true })).toBe('ok');
   expect(topicConfig(scene.image, 'q')).toMatchObject({ queueGroups: ['q'], retentionMs: 604_800_000 });
   expect(scene.group.isOrderedByKey).toBe(true);
-  expect(scene.alter('topic q queue.groups')).toMatch(level === 17 ? 'ok' : 'moldau queue delete');
+  expect(scene.alter('topic q queue.groups')).toMatch('moldau queue delete');
 });
 
 test('queue declaration: its dead-letter topic follows the size of its jobs, and no default of the cluster', () => {
@@ -244,7 +244,6 @@ test('queue declaration: wrong ones are refused', () => {
   expect(() => scene.declare({}, { copy: QueueRecord.create({}) })).toThrow('no copy of a mirror');
   expect(() => scene.declare({}).declare({}, { topic: 'dlq.q' })).toThrow('belongs to topic q');
   expect(scene.create('copy', { 'queue.groups': 'q' })).toContain('belongs to topic q');
-  expect(() => new Scene(17).declare({})).toThrow('level 18');
 });
 
 test('queue declaration: a snapshot has it, and shows its change as one of its topic', () => {

@@ -5,7 +5,7 @@ import { alterConfigs } from '../src/managers/configs.ts';
 import { createPartitions, createTopics } from '../src/managers/topics.ts';
 import { apply, cluster, context } from './images.ts';
 
-const EMPTY = apply(cluster(), [{ record: { kind: 'featureLevel', value: { name: 'metadata.version', level: 17 } } }]);
+const EMPTY = cluster();
 const QUEUE = { 'queue.groups': 'g' };
 
 function create(configs: Record<string, string>, name = 't'): { image: ClusterImage; message: string | undefined } {

@@ -5,8 +5,8 @@ import { removeTail } from '../src/managers/tail-removals.ts';
 import { createTopics } from '../src/managers/topics.ts';
 import { apply, cluster, context, rejected } from './images.ts';
 
-function stoppedCopy(level: number) {
-  const empty = apply(cluster(), [{ record: { kind: 'featureLevel', value: { name: 'metadata.version', level } } }]);
+function stoppedCopy() {
+  const empty = cluster();
   const configs = new Map(Object.entries({ 'mirror.state': 'stopped', 'mirror.source.topic.id': 'other' }));
   const topics = [NewTopic.create({ name: 't', partitions: 1, replicationFactor: 3, configs })];
   const image = apply(empty, createTopics(empty, { topics, validateOnly: false }, context()).records);
@@ -22,13 +22,8 @@ function stoppedCopy(level: number) {
   };
 }
 
-test('tail removal: needs level 17', () => {
-  const { image, request } = stoppedCopy(16);
-  expect(rejected(() => removeTail(image, request)).code).toBe('UNSUPPORTED_VERSION');
-});
-
 test('tail removal: keeps the ISR, outlasts a snapshot, and cannot be repeated', () => {
-  const { image, request } = stoppedCopy(17);
+  const { image, request } = stoppedCopy();
   const after = decodeSnapshot(encodeSnapshot(apply(image, removeTail(image, request).records)));
   expect(partitionOf(after, request.topicId, 0)).toMatchObject({
     isr: { length: 3 },
@@ -39,7 +34,7 @@ test('tail removal: keeps the ISR, outlasts a snapshot, and cannot be repeated',
 });
 
 test('tail removal: a copier removes nothing once a failover has stopped the topic', () => {
-  const { image, request } = stoppedCopy(18);
+  const { image, request } = stoppedCopy();
   expect(rejected(() => removeTail(image, { ...request, isMirroring: true })).code).toBe('POLICY_VIOLATION');
 });
 

@@ -2,24 +2,19 @@ import { type ClusterImage, EMPTY_IMAGE, membershipRecord } from '@moldau/metada
 import { AlterTeamsRequest, type Membership } from '@moldau/proto';
 import { expect, test } from 'vitest';
 import { alterTeams } from '../src/managers/teams.ts';
-import { apply, rejected } from './images.ts';
+import { apply } from './images.ts';
 
 const ANN = { team: 'ops', user: 'ann' };
 const BOB = { team: 'ops', user: 'bob' };
 
-function imageOf(memberships: readonly Membership[], level = 17): ClusterImage {
-  const record = { kind: 'featureLevel', value: { name: 'metadata.version', level } } as const;
-  return apply(EMPTY_IMAGE, [{ record }, ...memberships.map(membershipRecord)]);
+function imageOf(memberships: readonly Membership[]): ClusterImage {
+  return apply(EMPTY_IMAGE, [...memberships.map(membershipRecord)]);
 }
 
 const alter = (image: ClusterImage, request: Partial<AlterTeamsRequest>) =>
   alterTeams(image, AlterTeamsRequest.create(request)).records;
 const many = (length: number, field: keyof Membership) =>
   Array.from({ length }, (_, index) => ({ ...ANN, [field]: `${index}` }));
-
-test('teams: no membership is written below level 17', () => {
-  expect(rejected(() => alter(imageOf([], 16), { additions: [ANN] })).code).toBe('UNSUPPORTED_VERSION');
-});
 
 test('teams: a repeated or only validated request writes nothing', () => {
   const [before, request] = [imageOf([ANN]), { additions: [BOB], removals: [ANN] }];

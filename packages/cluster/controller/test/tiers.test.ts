@@ -38,8 +38,7 @@ const partitions = [{ topic: 't', partition: 0 }];
 class Cluster {
   image: ClusterImage = cluster(0);
 
-  constructor(level = 15, stores: (RegisteredStore | undefined)[] = [STORE, STORE, STORE]) {
-    this.setLevel(level);
+  constructor(stores: (RegisteredStore | undefined)[] = [STORE, STORE, STORE]) {
     for (const [id, objectStore] of stores.entries()) {
       const own = registration(id, { objectStore, features: SUPPORTED_FEATURES });
       this.take(registerBroker(this.image, { clusterId: '', registration: own, damaged: [], history: undefined }));
@@ -53,10 +52,6 @@ class Cluster {
 
   get state() {
     return present(topicByName(this.image, 't')?.partitions[0], 'the partition');
-  }
-
-  setLevel(level: number) {
-    this.image = apply(this.image, [{ record: { kind: 'featureLevel', value: { name: 'metadata.version', level } } }]);
   }
 
   take<Response>({ records, respond }: Decision<Response>): Response {
@@ -79,14 +74,14 @@ class Cluster {
 
 describe('configs of tiering', () => {
   test('backups without a bucket name its settings, and advise no upgrade', () => {
-    const message = new Cluster(16, [undefined]).alter({ 'backup.enable': 'true' }, { resourceName: '' });
+    const message = new Cluster([undefined]).alter({ 'backup.enable': 'true' }, { resourceName: '' });
     expect(message).toContain('remote.log.storage.system.enable=true, remote.log.storage.url');
     expect(message).not.toMatch(/upgrade/i);
   });
 
   test('a cluster without brokers names that, and not their secrets', () => {
-    expect(new Cluster(15, []).create(ON)).toContain('3 replicas need 3 brokers');
-    expect(new Cluster(16, []).alter({ 'backup.enable': 'true' }, { resourceName: '' })).toContain('no broker has');
+    expect(new Cluster([]).create(ON)).toContain('3 replicas need 3 brokers');
+    expect(new Cluster([]).alter({ 'backup.enable': 'true' }, { resourceName: '' })).toContain('no broker has');
   });
 
   test.for<[Configs, RegExp]>([
@@ -146,25 +141,13 @@ describe('configs of tiering', () => {
     expect(each.alter({ 'segment.ms': '60000' })).toBe('');
   });
 
-  test('below level 15 only the defaults are accepted, and brokers name no object store', () => {
-    const each = new Cluster(14);
-    expect(
-      each.create({ 'remote.storage.enable': 'False', 'remote.log.copy.disable': 'false', 'local.retention.ms': '-2' }),
-    ).toBe('');
-    expect(each.alter(ON)).toContain('needs level 15');
-    expect(each.alter({ 'log.local.retention.ms': '5' }, { resourceName: '' })).toContain('needs level 15');
-    each.setLevel(15);
-    expect(each.alter(ON)).toContain('started before metadata.version allowed tiering');
-    expect([each.image.storeId, each.tierId]).toEqual(['', '']);
-  });
-
   test.for<[RegisteredStore | undefined, RegExp]>([
     [undefined, /broker 2 has no object store/],
     [{ ...STORE, location: 's3://b' }, /but broker 2 uses s3:..b/],
     [{ ...STORE, secretIds: [3] }, /no secret/],
     [{ ...STORE, secretIds: [1] }, /^$/],
   ])('a broker with %j gives %s', ([store, message]) => {
-    expect(new Cluster(15, [STORE, STORE, store]).create(ON)).toMatch(message);
+    expect(new Cluster([STORE, STORE, store]).create(ON)).toMatch(message);
   });
 
   test('an internal topic cannot be tiered', () => {
@@ -239,13 +222,12 @@ describe('the switch of backups', () => {
   const tiered = ({ image }: Cluster) =>
     [...image.topics.values()].flatMap(({ name, tierId }) => (tierId === '' ? [] : name)).sort();
 
-  test('it needs level 16, and one store on all brokers', () => {
-    expect(turn(new Cluster(), true)).toContain('needs level 16');
-    expect(turn(new Cluster(16, [STORE, undefined]), true)).toContain('broker 1 has no object store');
+  test('it needs one store on all brokers', () => {
+    expect(turn(new Cluster([STORE, undefined]), true)).toContain('broker 1 has no object store');
   });
 
   test.for(['before', 'after'])('it tiers the topics created %s it, and those of users stay tiered', (when) => {
-    const each = new Cluster(16);
+    const each = new Cluster();
     if (when === 'after') turn(each, true);
     for (const name of ['t', GROUPS, '__transaction_state', TIER_STATE_TOPIC]) each.create(COMPACT, name);
     each.create({ 'remote.storage.enable': 'false' }, 'scratch');
@@ -259,7 +241,7 @@ describe('the switch of backups', () => {
   });
 
   test('the topic of groups stays on the disks, and its unclean election does not wait for the bucket', () => {
-    const each = new Cluster(16);
+    const each = new Cluster();
     each.alter({ 'backup.enable': 'true', 'log.local.retention.ms': '1' }, { resourceName: '' });
     each.create(COMPACT, GROUPS);
     expect(topicConfig(each.image, GROUPS)).toMatchObject({ isTiered: true, isResident: true, localRetentionMs: -1 });
@@ -276,7 +258,7 @@ describe('the switch of backups', () => {
   });
 
   test('the topics of Connect and of the registry are known, others by a config', () => {
-    const each = new Cluster(16);
+    const each = new Cluster();
     const topics = {
       [GROUPS]: COMPACT,
       'connect-offsets': COMPACT,

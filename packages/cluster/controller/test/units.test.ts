@@ -23,13 +23,9 @@ function start(image: ClusterImage, brokerId: number, fields: Partial<RegisterBr
   return apply(registered, unfenceBroker(registered, brokerId));
 }
 
-function atLevel(level: number): ClusterImage {
-  return apply(cluster(), [{ record: { kind: 'featureLevel', value: { name: 'metadata.version', level } } }]);
-}
-
 /** Broker 1 has grown into the shards 1 and 11, and broker 2 into 2 and 12. Broker 3 runs alone. */
 function units(): ClusterImage {
-  return [11, 1, 2, 12].reduce((image, id) => start(image, id, { unit: id % 10 }), atLevel(17));
+  return [11, 1, 2, 12].reduce((image, id) => start(image, id, { unit: id % 10 }), cluster());
 }
 
 function fence(image: ClusterImage, ...ids: number[]): ClusterImage {
@@ -64,11 +60,6 @@ function moving(): ClusterImage {
 }
 
 describe('registration of a shard', () => {
-  test('is rejected below level 17, with the command that raises it', () => {
-    const { code, message } = rejected(() => start(atLevel(16), 11, { unit: 1 }));
-    expect([code, message]).toEqual(['UNSUPPORTED_VERSION', expect.stringMatching(/level 17 .*moldau cluster/)]);
-  });
-
   test.each<[string, number, Partial<RegisterBrokerRecord>, string]>([
     ['with the id of a broker that is down', 3, { unit: 1, ...OTHER_DISK }, 'belongs to a broker without a unit'],
     ['with the id of a shard of another unit', 12, { unit: 1, ...OTHER_DISK }, 'belongs to a shard of unit 2'],

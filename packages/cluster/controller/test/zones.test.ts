@@ -9,17 +9,14 @@ import { alterPartition } from '../src/managers/replication.ts';
 import { createPartitions, createTopics } from '../src/managers/topics.ts';
 import { apply, cluster, context, registration } from './images.ts';
 
-const FEATURES = [{ name: 'metadata.version', minLevel: 1, maxLevel: 8 }];
-
 /** A cluster with one topic `t`. Requests return `ok`, or the code and message of their rejection. */
 class Zoned {
   image: ClusterImage;
   #runs = 0;
 
   /** @param racks one letter for each broker from 1 on; `-`: it has no rack */
-  constructor(racks: string, level = 8) {
-    const value = { name: 'metadata.version', level };
-    this.image = apply(cluster(0), [{ record: { kind: 'featureLevel', value } }]);
+  constructor(racks: string) {
+    this.image = cluster(0);
     for (const [index, rack] of [...racks].entries()) this.start(index + 1, rack === '-' ? '' : rack);
   }
 
@@ -38,7 +35,7 @@ class Zoned {
   }
 
   start(brokerId: number, rack: string): void {
-    const fields = { rack, features: FEATURES, incarnationId: `run-${this.#runs++}` };
+    const fields = { rack, incarnationId: `run-${this.#runs++}` };
     const request = { clusterId: '', registration: registration(brokerId, fields), damaged: [], history: undefined };
     this.#commit(registerBroker(this.image, request).records);
     this.#commit(unfenceBroker(this.image, brokerId));
@@ -123,13 +120,6 @@ describe('zones: placement', () => {
 });
 
 describe('zones: rejections', () => {
-  test('the config needs level 8', () => {
-    const zoned = new Zoned('abc', 7);
-    expect(zoned.create([1, 2, 3], 2)).toMatch(/^INVALID_CONFIG: .*level 8/);
-    expect(zoned.set('cluster', 2)).toMatch(/^INVALID_CONFIG: .*level 8/);
-    expect(zoned.set('cluster', undefined)).toBe('ok');
-  });
-
   test('a topic whose replicas would be in too few zones is not created, unless it asks for fewer', () => {
     const zoned = new Zoned('aab-');
     expect(zoned.set('cluster', 2)).toBe('ok');

@@ -18,7 +18,6 @@ export * from './configs/tiering-problems.ts';
 export * from './configs/topic-config.ts';
 export * from './configs/topic-config-problems.ts';
 export * from './failure-domains.ts';
-export { isLevelTooLow } from './feature-level.ts';
 export * from './features.ts';
 export * from './history/recovered-image.ts';
 export { surveyOf } from './history/survey.ts';

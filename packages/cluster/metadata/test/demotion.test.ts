@@ -8,9 +8,7 @@ import {
   type ElectionKind,
   EMPTY_IMAGE,
   encodeSnapshot,
-  METADATA_VERSION,
   type PartitionState,
-  stallTimeProblem,
 } from '../src/index.ts';
 import { apply, minimumOf, partitionState, record } from './fixtures.ts';
 
@@ -44,12 +42,6 @@ describe('demotion', () => {
 
   test('a restart of the broker ends it', () => {
     expect(apply(image, record.register(1)).brokers.get(1)?.demotion).toBeUndefined();
-  });
-
-  test('its setting needs level 18', () => {
-    const setting = { name: 'broker.stall.time.max.ms', value: '0' };
-    expect(stallTimeProblem(new Map([[METADATA_VERSION, 17]]), setting)).toContain('18');
-    expect(stallTimeProblem(new Map([[METADATA_VERSION, 18]]), setting)).toBeUndefined();
   });
 
   test.each<[string, Partial<PartitionState>, ElectionKind, number]>([

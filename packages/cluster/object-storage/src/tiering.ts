@@ -1,6 +1,6 @@
 import type { Logger, MetricSample, ObjectStorage, PartitionId, Ports, RpcHandler, Timer, TopicId } from '@moldau/base';
 import { Hold, type TransactionCoordinator } from '@moldau/coordinators';
-import { allowsLogStateInBucket, allowsLossOffset, allowsSecondCopies, type ClusterImage } from '@moldau/metadata';
+import { allowsLossOffset, type ClusterImage } from '@moldau/metadata';
 import { type ClusterProblem, ControllerService, type PointStepRequest, PointStepResponse } from '@moldau/proto';
 import { PointSteps, pointFailure } from './backups/points/point-steps.ts';
 import type { ControllerAccess, Partition } from './broker-view.ts';
@@ -93,9 +93,7 @@ export class Tiering<P extends Partition = Partition> {
     this.#closures = new Closures({ ...ports, logger }, options);
     if (storage === undefined) return;
     const bucket = new Bucket(ports, storage);
-    const keepsLogState = (): boolean => allowsLogStateInBucket(options.image().features);
     const commits = new ManifestCommits(coordinator, {
-      keepsLogState,
       all: () => this.#tiered(),
       changed: (led) => this.#publish(led),
     });
@@ -109,8 +107,6 @@ export class Tiering<P extends Partition = Partition> {
       commits,
       failures,
       freeze: new Hold(ports),
-      hasCopies: () => allowsSecondCopies(options.image().features),
-      keepsLogState,
       storesLossOffset: () => allowsLossOffset(options.image().features),
       publish: (led: LedManifest) => this.#publish(led),
     };

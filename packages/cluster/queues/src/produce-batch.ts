@@ -10,8 +10,7 @@ type Write = Pick<ProduceItem, 'topicId' | 'partition' | 'records' | 'timeoutMs'
   Partial<Pick<ProduceItem, 'transactionalId' | 'leaderEpoch'>>;
 
 /**
- * Sends a batch of this broker to its leader, once. Returns its base offset when it is replicated. Needs level 18 of
- * `metadata.version`.
+ * Sends a batch of this broker to its leader, once. Returns its base offset when it is replicated.
  *
  * @throws RequestError
  */

@@ -1,12 +1,4 @@
-import {
-  type Denial,
-  type ErrorCode,
-  type MetricSample,
-  type Offset,
-  RecentlyUsed,
-  RequestError,
-  requiredLevel,
-} from '@moldau/base';
+import { type Denial, type ErrorCode, type MetricSample, type Offset, RecentlyUsed, RequestError } from '@moldau/base';
 import {
   type CountTimes,
   coordinatorKey,
@@ -17,13 +9,7 @@ import {
   type ShareStateCoordinator,
   type StoredRecords,
 } from '@moldau/coordinators';
-import {
-  allowsShareGroups,
-  isInternalTopic,
-  isLevelTooLow,
-  type ShareGroupConfig,
-  shareGroupConfig,
-} from '@moldau/metadata';
+import { isInternalTopic, type ShareGroupConfig, shareGroupConfig } from '@moldau/metadata';
 import type { CountsByName } from '@moldau/monitoring';
 import type {
   ActiveGroup,
@@ -42,7 +28,7 @@ import { LetterIndex } from './dead-letters/letter-index.ts';
 import { DelayMemory } from './delays/delay-memory.ts';
 import { LedSharePartition } from './delivery/led-share-partition.ts';
 import { MemberHoldings } from './delivery/member-holdings.ts';
-import { addressedGroup, type ShareContext, shareNow, shareRules } from './delivery/share-context.ts';
+import { type ShareContext, shareNow, shareRules } from './delivery/share-context.ts';
 import { ShareCounters } from './delivery/share-counters.ts';
 import { shareDenial } from './delivery/share-denial.ts';
 import { ShareSessions } from './delivery/share-sessions.ts';
@@ -126,11 +112,6 @@ export class Queues {
     this.sessions = new ShareSessions(settings.sessionsMax, (groupId, memberId) => this.leave(groupId, memberId));
   }
 
-  /** Whether the cluster has share groups, or this broker does not know it yet. */
-  get isEnabled(): boolean {
-    return !isLevelTooLow(this.#broker.image(), allowsShareGroups);
-  }
-
   /** The numbers of accepted records by topic and group, for the charts. */
   get done(): CountsByName {
     return this.#counters.done;
@@ -161,12 +142,6 @@ export class Queues {
   #open(key: SharePartitionKey, access: Access, start: ShareStart): LedSharePartition | Denial {
     const denial = shareDenial(access, key);
     if (denial !== undefined) return denial;
-    if (!this.isEnabled) {
-      return {
-        code: 'UNSUPPORTED_VERSION',
-        message: `share groups need ${requiredLevel(6)}`,
-      };
-    }
     if (key.groupId === '' || key.groupId.length > GROUP_ID_LENGTH_MAX) {
       return { code: 'INVALID_GROUP_ID', message: `a group id has 1 to ${GROUP_ID_LENGTH_MAX} characters` };
     }
@@ -325,15 +300,14 @@ export class Queues {
       : partition.highWatermark;
     const startOffset = stored.startOffset < 0 ? firstOffset : stored.startOffset;
     const open = this.#led.get(coordinatorKey(key))?.state;
-    const state =
-      open ?? new SharePartition(shareRules(this.#context, { config, partition }), { ...stored, startOffset });
+    const state = open ?? new SharePartition(shareRules({ config, partition }), { ...stored, startOffset });
     if (open === undefined) state.recordLocks.inherit(stored, shareNow(this.#context), partition.leader.startedMs);
     state.logStartsAt(logStart);
     return {
       partition,
       state,
       isCommittedOnly: config.isCommittedOnly,
-      group: addressedGroup(this.#context, key.groupId),
+      group: key.groupId,
     };
   }
 

@@ -205,15 +205,6 @@ function narrowed(header: BatchHeader): BatchHeader {
   return { ...header, ...(isNoProducer && NO_PRODUCER), maxTimestamp: boundedTimestamp(header.maxTimestamp) };
 }
 
-/**
- * Whether the batch has a timestamp or a producer that only other clusters accept. Versions before level 17 of
- * `metadata.version` cannot store it. @throws MalformedBytesError
- */
-export function hasWideFields(bytes: Uint8Array, position: number): boolean {
-  const header = readBatchHeader(bytes, position);
-  return narrowed(header) !== header || !Number.isSafeInteger(header.baseTimestamp);
-}
-
 /** Returns the nearest timestamp of 53 bits. Only a batch whose records no broker has checked has others. */
 export function boundedTimestamp(timestampMs: number): number {
   return Math.max(Number.MIN_SAFE_INTEGER, Math.min(timestampMs, Number.MAX_SAFE_INTEGER));

@@ -20,7 +20,6 @@ export {
   compressionCodec,
   DELETE_HORIZON_BIT,
   emptiedBatch,
-  hasWideFields,
   headerWithCount,
   isAppendTime,
   isChecksumRight,

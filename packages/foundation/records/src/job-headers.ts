@@ -1,7 +1,7 @@
 import { DELIVER_AFTER, DELIVER_AT } from './delay-headers.ts';
 import type { RecordHeader } from './record.ts';
 
-// The headers of jobs, which brokers read from level 17 of `metadata.version` on. Their values are UTF-8.
+// The headers of jobs, which brokers read. Their values are UTF-8.
 
 /** The id of a job. A topic with declared queues drops a second job with the same id and {@link JOB_GROUP}. */
 export const JOB_ID = '__job.id';

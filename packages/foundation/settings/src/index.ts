@@ -1,13 +1,11 @@
 export {
   BACKUP,
-  BACKUP_CONFIGS,
   BACKUP_ORDER_CONFIG,
   CLAIM_CONFIG,
   UNDELETE_CONFIG,
 } from './configs/backup-configs.ts';
 export {
   AUTO_REPLICA_REBALANCE,
-  BALANCE_CONFIGS_OF_LEVEL_8,
   CORDONED_LOG_DIRS,
   DISK_MOVE_RATE,
   REASSIGNMENT_RATE,
@@ -16,7 +14,7 @@ export {
 export { BROKER_CONFIGS, RACK_AWARE_SELECTOR, SKIPPED_RECORDS } from './configs/broker-configs.ts';
 export { type ConfigDefinition, type ConfigScope, type ConfigType, isSecret } from './configs/config-definition.ts';
 export { configDefinition, configProblem, integerValue, isManagedConfig, keptValue } from './configs/config-value.ts';
-export { GROUP_CONFIGS, GROUP_CONFIGS_OF_LEVEL_10, NORMAL_WAIT_MS } from './configs/group-configs.ts';
+export { GROUP_CONFIGS, NORMAL_WAIT_MS } from './configs/group-configs.ts';
 export { idleTopicConfigs } from './configs/idle-topic-configs.ts';
 export { DRAINED_ZONES, PREFERRED_ZONES } from './configs/leader-zone-configs.ts';
 export {
@@ -28,11 +26,9 @@ export {
   ORIGINAL_DELETED_CONFIG,
 } from './configs/mirror-configs.ts';
 export { NODE_CONFIGS } from './configs/node-configs.ts';
-export { QUEUE_GROUP_CONFIGS, QUEUE_TOPIC_CONFIGS } from './configs/queue-configs.ts';
 export {
   AUTO_REPAIR,
   KEEP_ZONES_CONFIG,
-  REPAIR_CONFIGS,
   REPAIR_PAUSED_UNTIL,
   REPAIR_RATE,
 } from './configs/repair-configs.ts';
@@ -45,13 +41,11 @@ export {
   takeoverValue,
 } from './configs/takeover-configs.ts';
 export { isThrottled, type ThrottledReplicas, throttledReplicas } from './configs/throttled-replicas.ts';
-export { REFILL_RATE, TIERING, TIERING_CONFIGS } from './configs/tiering-configs.ts';
+export { REFILL_RATE, TIERING } from './configs/tiering-configs.ts';
 export { TOPIC_CONFIGS } from './configs/topic-configs.ts';
 export {
   BATCH_VALIDATION,
-  FORMAT_VALIDATION,
   REGISTRY_CONFIGS,
-  SCHEMA_CONFIGS,
   schemaRulesOf,
   VALIDATION_CONFIGS,
 } from './configs/validation-configs.ts';

@@ -266,7 +266,6 @@ export class ControllerLink {
   #accepts(address: string, { clusterId, epoch, commitOffset, history }: DescribeQuorumResponse): boolean {
     const broker = this.history;
     if (broker.clusterId === '') return true;
-    // A controller of an older version tells no history.
     const differs = history !== undefined && compareHistories(history, broker) === 'differs';
     if (clusterId === broker.clusterId && epoch >= broker.epoch && !differs) return true;
     // A controller that has just been deposed has a lower term, and its uncommitted end differs.

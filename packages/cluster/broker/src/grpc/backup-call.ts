@@ -1,5 +1,5 @@
 import { enforce, type MetadataOffset, RequestError, type RpcContext, type UnaryMethod } from '@moldau/base';
-import { allowsBackups, type ClusterImage, TIER_STATE_TOPIC, topicByName } from '@moldau/metadata';
+import { type ClusterImage, TIER_STATE_TOPIC, topicByName } from '@moldau/metadata';
 import type { StorageCoordinatorClient } from '@moldau/object-storage';
 import { ControllerService, type MadeTopicResponse } from '@moldau/proto';
 import type { Access } from '../access/authorization/access.ts';
@@ -49,7 +49,7 @@ export class BackupCall {
   hasStorageCoordinator(): boolean {
     checkCurrent(this.#requests.isCurrent);
     const image = this.#requests.image();
-    return allowsBackups(image.features) && image.storeId !== '' && topicByName(image, TIER_STATE_TOPIC) !== undefined;
+    return image.storeId !== '' && topicByName(image, TIER_STATE_TOPIC) !== undefined;
   }
 
   /** Nor must a call that is sure to fail. */

@@ -4,11 +4,10 @@ import {
   letterTopicsOf,
   RequestError,
   type RpcHandler,
-  requiredLevel,
   shortened,
   unaryHandler,
 } from '@moldau/base';
-import { allowsQueueRecords, type ClusterImage, declaredQueue, queueRecordsOf, topicByName } from '@moldau/metadata';
+import { type ClusterImage, declaredQueue, queueRecordsOf, topicByName } from '@moldau/metadata';
 import { ControllerService, type DeclareQueueRequest, QueueApiService, ShareCoordinationService } from '@moldau/proto';
 import type { Queues } from '@moldau/queues';
 import type { Access } from '../access/authorization/access.ts';
@@ -93,6 +92,4 @@ function authorize(
 function checkMetadata({ requests }: Services): void {
   if (!requests.isCurrent())
     throw new RequestError('LEADER_NOT_AVAILABLE', 'this broker has no current metadata yet; try again');
-  if (!allowsQueueRecords(requests.image().features))
-    throw new RequestError('UNSUPPORTED_VERSION', `the stored declarations of queues need ${requiredLevel(18)}`);
 }

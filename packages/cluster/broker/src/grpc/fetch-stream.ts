@@ -8,7 +8,6 @@ import {
   streamHandler,
 } from '@moldau/base';
 import type { ReadResult } from '@moldau/log';
-import { allowsLineage } from '@moldau/metadata';
 import {
   ApiService,
   FetchPush,
@@ -282,7 +281,7 @@ class FetchStream implements RpcStreamEvents<FetchRequest>, TurnTask {
         FetchPush.create({
           subscription: subscription.number,
           logStartOffset,
-          purge: this.#purgeOf(subscription),
+          purge: subscription.purge,
           ...ends,
         }),
       );
@@ -304,18 +303,13 @@ class FetchStream implements RpcStreamEvents<FetchRequest>, TurnTask {
           highWatermark: partition.highWatermark,
           logStartOffset: partition.history.startOffset ?? -1,
           records,
-          purge: this.#purgeOf(subscription),
+          purge: subscription.purge,
           ...(isCommittedOnly && { lastStableOffset: end, abortedTransactions }),
         }),
       );
     }
     if (cursor.position < end) this.#dirty.add(subscription);
     return read.bytes;
-  }
-
-  /** Below level 18 a restart may forget the purge offset. A consumer that is told none judges by time. */
-  #purgeOf(subscription: FetchSubscription): Purge | undefined {
-    return allowsLineage(this.#context.image().features) ? subscription.purge : undefined;
   }
 
   /**

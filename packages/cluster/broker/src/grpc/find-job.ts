@@ -1,13 +1,4 @@
-import {
-  checkCount,
-  errorNumber,
-  RequestError,
-  type RpcHandler,
-  requiredLevel,
-  unaryHandler,
-  utf8Encode,
-} from '@moldau/base';
-import { allowsQueueRecords, isLevelTooLow } from '@moldau/metadata';
+import { checkCount, errorNumber, RequestError, type RpcHandler, unaryHandler, utf8Encode } from '@moldau/base';
 import { FindJobResult, ShareApiService } from '@moldau/proto';
 import { type Queues, shareDenial } from '@moldau/queues';
 import { parseJobId } from '@moldau/records';
@@ -27,8 +18,6 @@ export function findJobHandler({ authorizer, requests }: Services, share: Queues
     checkCount(partitions.length, ITEMS_PER_MESSAGE_MAX, 'partitions');
     const form = parseJobId(id);
     if (typeof form === 'string') throw new RequestError('INVALID_REQUEST', form);
-    if (withFates && isLevelTooLow(requests.image(), allowsQueueRecords))
-      throw new RequestError('UNSUPPORTED_VERSION', `the fate of a job needs ${requiredLevel(18)}`);
     const deadlineMs = requests.clock.nowMs() + SEARCH_MS;
     // A search for an id that a sender gave needs only the start offsets, and not the whole states.
     const needsStates = withFates || form.kind !== 'given';

@@ -1,7 +1,7 @@
 // A fork or an undelete reads one topic and writes another, so it needs what a consumer and a producer would need.
 // docs/reference/permissions.md has the rules. All functions throw RequestError.
 
-import { counted, enforce, RequestError, RpcError } from '@moldau/base';
+import { counted, enforce, RequestError } from '@moldau/base';
 import { CLUSTER_RESOURCE } from '@moldau/metadata';
 import { changesValidation, notKept } from '@moldau/object-storage';
 import {
@@ -11,7 +11,7 @@ import {
   type ListDeletedTopicsRequest,
   type ListDeletedTopicsResponse,
   type MadeTopicResponse,
-  PointSource,
+  type PointSource,
   type PurgeDeletedTopicRequest,
   type PurgeDeletedTopicResponse,
   type UndeleteTopicRequest,
@@ -95,15 +95,7 @@ export async function purgeDeletedTopic(
   const found = (await keptTopics(call, request)).find(({ info }) => info.topicId === request.topicId);
   if (found === undefined || !(found.past.isVisible || found.past.allows('purgeTopic'))) throw notKept(request);
   enforce(found.past.rejection('purgeTopic'));
-  return await call
-    .change('purgeTopic', `topic ${request.name}`, Coordinator.purgeDeletedTopic, request)
-    .catch((error: unknown) => {
-      if (!isUnknownToStorageCoordinator(error)) throw error;
-      throw new RequestError(
-        'UNSUPPORTED_VERSION',
-        'The storage coordinator runs an older version. Upgrade all brokers first.',
-      );
-    });
+  return await call.change('purgeTopic', `topic ${request.name}`, Coordinator.purgeDeletedTopic, request);
 }
 
 /** Checks what today's ACLs decide alone. It comes first, so a denial does not tell whether the source exists. */
@@ -140,10 +132,7 @@ function needsThePast(
 async function keptTopics(call: BackupCall, { metadataOffset, name }: ListDeletedTopicsRequest): Promise<Kept[]> {
   const list = await call.ask(Coordinator.listDeletedTopics, { metadataOffset, name });
   const acls = new Map(list.acls.map((each) => [each.topicId, each.acls?.acls]));
-  // A storage coordinator of an older version lists all names, and no ACLs.
-  return list.topics
-    .filter((info) => name === '' || info.name === name)
-    .map((info) => ({ info, past: new PastAccess(call.access, info.name, acls.get(info.topicId)) }));
+  return list.topics.map((info) => ({ info, past: new PastAccess(call.access, info.name, acls.get(info.topicId)) }));
 }
 
 /** Without an id, it is the last topic that the caller may know of. */
@@ -158,13 +147,8 @@ function choose(all: readonly Kept[], { name, topicId }: UndeleteTopicRequest): 
 
 async function describePointSource(call: BackupCall, request: ForkTopicRequest): Promise<PointSource> {
   return await call.ask(Coordinator.describePointSource, request).catch((error: unknown) => {
-    if (isUnknownToStorageCoordinator(error)) return PointSource.create({});
     if (request.hidesBackups && error instanceof RequestError && error.code === 'RESOURCE_NOT_FOUND')
       throw new RequestError(error.code, 'There is no such restore point. Ask an administrator for its id.');
     throw error;
   });
-}
-
-function isUnknownToStorageCoordinator(error: unknown): boolean {
-  return error instanceof RequestError && error.cause instanceof RpcError && error.cause.code === 'unimplemented';
 }

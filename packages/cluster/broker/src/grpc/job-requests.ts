@@ -4,12 +4,11 @@ import {
   RecentlyUsed,
   RequestError,
   type RpcHandler,
-  requiredLevel,
   shortened,
   unaryHandler,
 } from '@moldau/base';
 import { coordinatorKey, type SharePartitionKey } from '@moldau/coordinators';
-import { allowsJobs, allowsQueueRecords, isLevelTooLow, topicById } from '@moldau/metadata';
+import { topicById } from '@moldau/metadata';
 import {
   type AlterJobRequest,
   AlterJobResponse,
@@ -33,7 +32,7 @@ export function jobHandlers({ authorizer, requests }: Services, share: Queues): 
   const answers = new RecentlyUsed<string, Promise<AlterJobResponse>>(REMEMBERED);
   return [
     unaryHandler(ShareApiService.listJobs, async ({ fromOffset, state, limit, ...key }, call) => {
-      admit(requests, authorizer.admit(call), 'listJobs', key);
+      admit(authorizer.admit(call), 'listJobs', key);
       if (fromOffset < 0 || limit < 1 || limit > LISTED_JOBS_MAX)
         throw new RequestError('INVALID_REQUEST', `give an offset from 0 on, and a limit from 1 to ${LISTED_JOBS_MAX}`);
       try {
@@ -45,7 +44,7 @@ export function jobHandlers({ authorizer, requests }: Services, share: Queues): 
     }),
     unaryHandler(ShareApiService.purgeJobs, async ({ fromOffset: first, endOffset: end, ...key }, call) => {
       const access = authorizer.admit(call);
-      admit(requests, access, 'purgeQueue', key);
+      admit(access, 'purgeQueue', key);
       if (first < 0 || end < first) throw new RequestError('INVALID_REQUEST', 'give a range of offsets from 0 on');
       const topic = topicById(requests.image(), key.topicId)?.name ?? shortened(key.topicId);
       const resource = `offsets [${first}, ${end}) of group ${shortened(key.groupId)} in ${topic}-${key.partition}`;
@@ -66,7 +65,7 @@ export function jobHandlers({ authorizer, requests }: Services, share: Queues): 
         throw new RequestError('INVALID_REQUEST', message);
       }
       const access = authorizer.admit(call);
-      admit(requests, access, `${change}Job`, request);
+      admit(access, `${change}Job`, request);
       // Without the earlier answer, the retry of a cancellation would find its job finished.
       const name = `${requestId} ${change} ${offset} ${coordinatorKey(request)}`;
       const answer = answers.get(name) ?? alter({ requests, share, access }, { ...request, change });
@@ -91,7 +90,7 @@ async function alter(
     access.changed(`${change}Job`, resource, result.outcome === 'changed' ? undefined : 'INVALID_RECORD_STATE');
     return AlterJobResponse.create({
       ...result,
-      freesIds: allowsQueueRecords(requests.image().features) && share.freesIds(key),
+      freesIds: share.freesIds(key),
     });
   } catch (error) {
     if (!(error instanceof RequestError)) throw error;
@@ -102,14 +101,11 @@ async function alter(
 
 /** @throws RequestError */
 function admit(
-  requests: RequestContext,
   access: Access,
   action: 'listJobs' | 'cancelJob' | 'purgeQueue' | 'runJob',
   key: SharePartitionKey,
 ): void {
   enforce(access.rejection(action, key.groupId) ?? access.topicIdRejection('consume', key.topicId));
-  if (isLevelTooLow(requests.image(), allowsJobs))
-    throw new RequestError('UNSUPPORTED_VERSION', `listing and changing jobs needs ${requiredLevel(17)}`);
 }
 
 function errorFields(requests: RequestContext, { code, message }: RequestError, key: SharePartitionKey) {

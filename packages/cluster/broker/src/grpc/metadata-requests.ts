@@ -1,6 +1,5 @@
 import { checkCount, enforce, errorNumber, RequestError, type RpcHandler, unaryHandler } from '@moldau/base';
 import {
-  allowsBrokerTicks,
   type ClusterImage,
   isCordoned,
   isReplicaOffline,
@@ -43,7 +42,8 @@ export function metadataHandlers(services: Services): RpcHandler[] {
         metadataOffset: image.offset,
         clusterId: image.clusterId,
         restoreId: image.restoreId,
-        makesTicks: allowsBrokerTicks(image.features),
+        // A worker of 0.3.0 would otherwise make the jobs of schedules itself.
+        makesTicks: true,
         controllerId: link.active?.nodeId ?? -1,
         brokers: brokerInfos(image),
         topics: brokersOnly ? [] : topicInfos(image, authorizer.admit(call), topics),

@@ -1,11 +1,4 @@
-import {
-  type ErrorCode,
-  outcomeNumber,
-  RequestError,
-  type RpcHandler,
-  requiredLevel,
-  unaryHandler,
-} from '@moldau/base';
+import { type ErrorCode, outcomeNumber, RequestError, type RpcHandler, unaryHandler } from '@moldau/base';
 import { PatternError, type TransactionCoordinator } from '@moldau/coordinators';
 import {
   AddPartitionsToTransactionResponse,
@@ -17,7 +10,6 @@ import {
   ListTransactionsResponse,
 } from '@moldau/proto';
 import type { Services } from '../requests/services.ts';
-import type { ClientTransactions } from '../requests/transactions/client-transactions.ts';
 
 /** Handlers for producers with transactions and for operators. */
 export function transactionHandlers(services: Services): RpcHandler[] {
@@ -35,13 +27,11 @@ export function producerHandlers(
       async ({ transactionalId, transactionTimeoutMs: timeoutMs, current }, call) => {
         if (transactionalId === '')
           return InitProducerIdResponse.create({ producerId: await producerIds.takeFor(authorizer.admit(call)) });
-        checkAllowed(transactions(call));
         const { error, ...producer } = await transactions(call).initialize(transactionalId, { timeoutMs, current });
         return InitProducerIdResponse.create({ errorCode: outcomeNumber(error), message: reason(error), ...producer });
       },
     ),
     unaryHandler(service.endTransaction, async ({ transactionalId, ...request }, call) => {
-      checkAllowed(transactions(call));
       const { error, ...producer } = await transactions(call).end(transactionalId, { ...request, canRaiseEpoch: true });
       return EndTransactionResponse.create({ errorCode: outcomeNumber(error), message: reason(error), ...producer });
     }),
@@ -89,11 +79,6 @@ function operatorHandlers(transactions: Services['transactions']): RpcHandler[] 
       },
     ),
   ];
-}
-
-/** @throws RequestError */
-function checkAllowed({ isAllowed }: ClientTransactions): void {
-  if (!isAllowed) throw new RequestError('UNSUPPORTED_VERSION', `transactions need ${requiredLevel(6)}`);
 }
 
 /** Returns a message for errors that only the application or an operator can resolve; otherwise an empty string. */

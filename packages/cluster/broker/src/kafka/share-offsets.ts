@@ -5,7 +5,6 @@ import {
   errorCodeFromNumber,
   NO_ERROR,
   RequestError,
-  requiredLevel,
   type TopicId,
 } from '@moldau/base';
 import { type TopicImage, topicById, topicByName } from '@moldau/metadata';
@@ -79,7 +78,7 @@ export async function resetShareOffsets(
   { groupId, action }: { readonly groupId: string; readonly action: 'alterGroupOffsets' | 'deleteGroupOffsets' },
   states: readonly (SharedPartition & { readonly startOffset: number })[],
 ): Promise<readonly (ErrorCode | undefined)[]> {
-  throwFault(share.isEnabled ? groups(call).shareOffsetsFault(groupId, action) : 'UNSUPPORTED_VERSION');
+  throwFault(groups(call).shareOffsetsFault(groupId, action));
   if (states.length > PARTITIONS_MAX) {
     throw new RequestError('INVALID_REQUEST', `change the offsets of at most ${PARTITIONS_MAX} partitions at once`);
   }
@@ -97,7 +96,6 @@ const MESSAGES: Partial<Record<ErrorCode, string>> = {
   GROUP_AUTHORIZATION_FAILED: 'the client may not change the offsets of this group; ask an administrator for an ACL',
   GROUP_ID_NOT_FOUND: 'the group is not a share group; use another id',
   NON_EMPTY_GROUP: 'the group has members; stop them first',
-  UNSUPPORTED_VERSION: `share groups need ${requiredLevel(6)}`,
 };
 
 function readTopics(

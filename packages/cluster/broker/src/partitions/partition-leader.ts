@@ -528,7 +528,6 @@ export class PartitionLeader {
    */
   reject(code: ErrorCode, nowMs: number): 'withdrawn' | 'again' {
     if (this.#proposal === undefined) return 'withdrawn';
-    // Older controllers answer INVALID_REQUEST to a leader that resigns.
     if (code !== 'INELIGIBLE_REPLICA' && code !== 'INVALID_REQUEST') return 'again';
     this.#proposal = undefined;
     this.#restUntilMs = nowMs + REJECTED_REST_MS;

@@ -12,7 +12,6 @@ import {
 } from '@moldau/base';
 import type { LogConfig, LogDirectory, PartitionLog } from '@moldau/log';
 import {
-  allowsTransactions,
   type ClusterDelta,
   type ClusterImage,
   isHistoryNote,
@@ -340,8 +339,7 @@ export class ReplicaManager {
     const config = topicConfig(image, partition.topic);
     // Configs may have changed while the log was being opened or while the broker was inactive. Those of an internal
     // topic also depend on the features.
-    if (config !== partition.config || isInternalTopic(partition.topic))
-      partition.log.setConfig(toLogConfig(image, partition.topic, config));
+    if (config !== partition.config || isInternalTopic(partition.topic)) partition.log.setConfig(toLogConfig(config));
     const wasOfTier = isOfTier(partition);
     partition.setTierId(topicById(image, state.topicId)?.tierId ?? '');
     partition.update(state, config);
@@ -399,7 +397,7 @@ export class ReplicaManager {
     if (image === undefined || topic === undefined) return;
     const config = topicConfig(image, topic.name);
     hosted.busy = true;
-    this.#openLog(hosted, toLogConfig(image, topic.name, config)).then(
+    this.#openLog(hosted, toLogConfig(config)).then(
       (log) => {
         hosted.busy = false;
         if (this.#closed || hosted.place !== 'here') return;
@@ -556,7 +554,7 @@ export class ReplicaManager {
     for (const state of topic.partitions) {
       const partition = this.get(topic.topicId, state.partition);
       if (partition === undefined) continue;
-      partition.log.setConfig(toLogConfig(image, name, config));
+      partition.log.setConfig(toLogConfig(config));
       const wasOfTier = isOfTier(partition);
       partition.setTierId(topic.tierId);
       partition.update(state, config);
@@ -607,10 +605,8 @@ function isOfTier({ tierId, isRecoveringFromBucket }: Partition): boolean {
   return tierId !== '' || isRecoveringFromBucket;
 }
 
-function toLogConfig(image: ClusterImage, topic: string, config: TopicConfig): LogConfig {
-  // Below that level the coordinators trim their topics themselves.
-  const isCompacted = config.isCompacted && (!isInternalTopic(topic) || allowsTransactions(image.features));
-  const { compactionLagMsMin: lagMsMin, compactionLagMsMax: lagMsMax } = config;
+function toLogConfig(config: TopicConfig): LogConfig {
+  const { isCompacted, compactionLagMsMin: lagMsMin, compactionLagMsMax: lagMsMax } = config;
   const compaction = {
     dirtyRatioMin: config.cleanableDirtyRatioMin,
     lagMsMin,

@@ -41,7 +41,7 @@ interface Peer {
   isConnected: boolean;
   /** Whether the last ping found that no process listens. */
   isGone: boolean;
-  /** Whether it has answered the last ping, and did not say that it lacks a controller. Older versions cannot. */
+  /** Whether it has answered the last ping, and did not say that it lacks a controller.  */
   hasController: boolean;
   isOpen: boolean;
   /** Whether a ping was sent since the last answer. */
@@ -209,8 +209,7 @@ export class PeerPings {
       if (error instanceof RpcError) failure = error;
     }
     if (this.#peers.get(brokerId) !== peer) return;
-    // A broker of an older version answers that it knows no pings.
-    const isAnswered = response?.brokerId === brokerId || failure?.code === 'unimplemented';
+    const isAnswered = response?.brokerId === brokerId;
     Object.assign(peer, { isOpen: false, isAwaited: !isAnswered, isGone: failure?.code === 'refused' });
     peer.hasController = isAnswered && response?.lacksController !== true;
     if (isAnswered) {

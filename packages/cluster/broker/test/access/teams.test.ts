@@ -30,15 +30,13 @@ function opened(principals: string) {
     const batch = { version: 1, records: [{ record }], timestampMs: 0 };
     ({ image } = applyBatch(image, batch, { offset: image.offset + 1, epoch: 1 }));
   };
-  const setLevel = (level: number) => commit({ kind: 'featureLevel', value: { name: 'metadata.version', level } });
-  setLevel(17);
   commit({ kind: 'membership', value: { team: 'stored', user: 'sam' } });
   for (const value of aclsOf(principals)) commit({ kind: 'acl', value });
   const settings = { superUsers: new Set(['User:admin', 'Group:root', 'Group:*']), allowsIfNoAclFound: false };
   const authorizer = new Authorizer(settings, { audit, image: () => image, metadataState: () => 'current' });
   const as = (user: string, ...tokenTeams: string[]) =>
     authorizer.admit({ principal: `User:${user}`, peer: '10.0.0.1:5', tokenTeams });
-  return { authorizer, as, commit, setLevel, ring };
+  return { authorizer, as, commit, ring };
 }
 
 test.each<[string, string, string[], boolean]>([
@@ -79,15 +77,6 @@ test.each(['ops', 'root'])('teams: joining and leaving %s applies to an open str
   expect(rights()).toEqual([true, true]);
   commit({ kind: 'removeMembership', value: { team, user: 'ann' } });
   expect(rights()).toEqual([false, false]);
-});
-
-test('teams: they count only from level 17, and a denial says so', () => {
-  const { as, setLevel } = opened('Group:ops');
-  setLevel(16);
-  const access = as('ann', 'ops', 'root');
-  expect(access.rejection('consume', 't')?.message).toMatch(/teams need .*17/);
-  setLevel(17);
-  expect(access.rejection('consume', 't')).toBeUndefined();
 });
 
 test('teams: a denial and its audit event name them', () => {

@@ -125,7 +125,6 @@ test('partition leader: a full leader proposes the ISR without itself, and count
   expect(leader.resign(registered, 0)?.isr.map(({ brokerId }) => brokerId)).toEqual([2, 3]);
   expect(leader.maximalIsr()).toEqual([1, 2, 3]);
   expect(leader.resign(registered, 0)).toBeUndefined();
-  // An older controller does not support this and answers INVALID_REQUEST.
   expect(leader.reject('INVALID_REQUEST', 0)).toBe('withdrawn');
   expect(leader.resign(registered, 1)).toBeUndefined();
   expect(leader.resign(registered, 600)).toBeDefined();

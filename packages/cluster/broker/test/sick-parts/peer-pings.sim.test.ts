@@ -75,10 +75,3 @@ test('pings: a distant peer is slow only when a ping takes longer than usual', a
   expect(await slowIdsAfter(10_000, 110)).toEqual([]);
   expect(await slowIdsAfter(2000, 400)).toEqual([1]);
 });
-
-test('pings: a peer that does not know them is not silent', async () => {
-  const world = new BrokerWorld('older');
-  await world.open(1);
-  // Like an older broker, a controller lacks the method.
-  expect(await silentAfterPings(world, world.controller.address)).toEqual([]);
-});

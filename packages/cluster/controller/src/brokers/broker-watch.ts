@@ -22,7 +22,6 @@ import {
   type Timer,
 } from '@moldau/base';
 import {
-  allowsDemotions,
   type ClusterDelta,
   type ClusterImage,
   domainsIn,
@@ -273,7 +272,7 @@ export class BrokerWatch {
   /** Returns how long a part of a broker may stall now; 0 if no broker is demoted. */
   #stallLimitMs(): number {
     const { committed, stallMsMax } = this.#cluster;
-    const limitMs = allowsDemotions(committed.features) ? stallTimeMsMax(committed) : 0;
+    const limitMs = stallTimeMsMax(committed);
     return limitMs === 0 ? 0 : Math.round(limitMs + stallMsMax + this.#brokersPatienceMs());
   }
 

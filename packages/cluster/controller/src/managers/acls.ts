@@ -1,13 +1,5 @@
-import { RequestError, requiredLevel } from '@moldau/base';
-import {
-  aclKey,
-  aclProblem,
-  allowsSecurityRecords,
-  allowsSubnets,
-  type ClusterImage,
-  isSubnet,
-  selectAcls,
-} from '@moldau/metadata';
+import { RequestError } from '@moldau/base';
+import { aclKey, aclProblem, type ClusterImage, selectAcls } from '@moldau/metadata';
 import type {
   Acl,
   AclFilter,
@@ -34,16 +26,12 @@ const VISITS_MAX = 1_000_000;
 
 /** Creates each valid ACL that does not exist yet. */
 export function createAcls(image: ClusterImage, { acls }: CreateAclsRequest): Decision<CreateAclsResponse> {
-  if (!allowsSecurityRecords(image.features))
-    throw new RequestError('UNSUPPORTED_VERSION', `ACLs need ${requiredLevel(7)}`);
   checkAclChange(acls);
   const after = image.acls.edit();
   const records: MetadataRecord[] = [];
   const outcomes = acls.map((acl): Outcome => {
     const problem = aclProblem(acl);
     if (problem !== undefined) return rejection('INVALID_REQUEST', problem);
-    if (isSubnet(acl.host) && !allowsSubnets(image.features))
-      return rejection('UNSUPPORTED_VERSION', `ACLs for subnets need ${requiredLevel(17)}`);
     if (after.has(acl)) return OK;
     if (after.size >= ACLS_MAX)
       return rejection('POLICY_VIOLATION', `A cluster has at most ${ACLS_MAX} ACLs. Delete some, or use prefixes.`);

@@ -5,7 +5,6 @@
  */
 import { assert, isDialable, type NodeId, present, RequestError, topicPartitionKey } from '@moldau/base';
 import {
-  allowsTiering,
   allPartitions,
   type BrokerState,
   type ClusterImage,
@@ -13,7 +12,6 @@ import {
   hasReplica,
   incompleteRecords,
   mayHaveLostRecords,
-  namesListeners,
   partitionsAfterRemoval,
   partitionsAtRegistration,
   partitionsWithBroker,
@@ -70,12 +68,9 @@ export function registerBroker(
 
   const damaged = new Set(request.damaged.map(({ topicId, partition }) => topicPartitionKey(topicId, partition)));
   const changes = partitionsAtRegistration(image, registration, damaged, electable(image));
-  // A node that does not know the field would keep the registration without it, for good.
-  const kafkaListeners = namesListeners(image.features) ? registration.kafkaListeners : [];
-  const objectStore = allowsTiering(image.features) ? registration.objectStore : undefined;
   return {
     records: [
-      { record: { kind: 'registerBroker', value: { ...registration, kafkaListeners, objectStore, brokerEpoch: 0 } } },
+      { record: { kind: 'registerBroker', value: { ...registration, brokerEpoch: 0 } } },
       ...partitionChanges(changes),
       ...incompleteRecords(image, brokerId, (state) => mayHaveLostRecords(image, registration, damaged, state)),
     ],

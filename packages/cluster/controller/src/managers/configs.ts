@@ -1,7 +1,5 @@
-import { listValue, RequestError, requiredLevel } from '@moldau/base';
+import { listValue, RequestError } from '@moldau/base';
 import {
-  allowsDeploymentFeatures,
-  allowsShareGroups,
   applyBatch,
   type ClusterImage,
   type ConfigResource,
@@ -14,7 +12,6 @@ import {
   METADATA_BATCH_VERSION,
   mirrorConfigProblem,
   partitionsAfterMinIsrChange,
-  repairConfigProblem,
   skippedRecordsProblem,
   stallTimeProblem,
   topicByName,
@@ -22,7 +19,6 @@ import {
   topicConfigValue,
   topicDurability,
   topicMirrorState,
-  validationConfigProblem,
 } from '@moldau/metadata';
 import {
   type AlterConfigsRequest,
@@ -31,7 +27,7 @@ import {
   type MetadataRecord,
   type Outcome,
 } from '@moldau/proto';
-import { BALANCE_CONFIGS_OF_LEVEL_8, configDefinition, configProblem, keptValue } from '@moldau/settings';
+import { configDefinition, configProblem, keptValue } from '@moldau/settings';
 import { backupChanges } from './backup-switch.ts';
 import {
   attempt,
@@ -47,7 +43,7 @@ import { keptByConfigs, openingProblem } from './mirror-fences.ts';
 import { keptForQueues, listingProblem, queueChanges } from './queue-configs.ts';
 import { changedQueueProblem, GROUP_ID_LENGTH_MAX } from './queues.ts';
 import { tierChanges, tieringProblem, withStore } from './tiers.ts';
-import { checkZonesAllowed, raisedZonesProblem } from './zones.ts';
+import { raisedZonesProblem } from './zones.ts';
 
 /** Applies or rejects all changes of one resource together, in the order in which the resources are first named. */
 export function alterConfigs(
@@ -145,22 +141,13 @@ function plainChanges(image: ClusterImage, { resource, changes, replace }: Alter
   for (const { name, value } of plain) {
     const problem =
       configProblem(resource.type, name, value) ??
-      validationConfigProblem(image, { name, value }) ??
-      skippedRecordsProblem(image, { name, value }) ??
-      repairConfigProblem(image, { name, value }) ??
+      skippedRecordsProblem({ name, value }) ??
       leaderZonesProblem(image, resource.name, { name, value }) ??
-      cordonProblem(image, { name, value }) ??
-      stallTimeProblem(image.features, { name, value }) ??
-      groupConfigProblem(image, { name, value }) ??
-      mirrorConfigProblem(
-        image,
-        { name: resource.name, state: topicMirrorState(image, resource.name) },
-        { name, value },
-      );
+      cordonProblem({ name, value }) ??
+      stallTimeProblem({ name, value }) ??
+      groupConfigProblem({ name, value }) ??
+      mirrorConfigProblem({ name: resource.name, state: topicMirrorState(image, resource.name) }, { name, value });
     if (problem !== undefined) throw new RequestError('INVALID_CONFIG', problem);
-    checkZonesAllowed(image, name, value);
-    if (value !== undefined && BALANCE_CONFIGS_OF_LEVEL_8.has(name) && !allowsDeploymentFeatures(image.features))
-      throw new RequestError('INVALID_CONFIG', `${name} needs ${requiredLevel(8)}`);
   }
   // Of several changes of one config, the last one counts.
   const named = new Map(plain.map((change) => [change.name, change]));
@@ -213,8 +200,6 @@ function checkResource(image: ClusterImage, { type, name }: ConfigResource): voi
     throw new RequestError('INVALID_REQUEST', `The cluster has no name, but "${name}" was given. Leave it empty.`);
   if (type === 'group' && (name === '' || name.length > GROUP_ID_LENGTH_MAX))
     throw new RequestError('INVALID_REQUEST', `A group id has 1 to ${GROUP_ID_LENGTH_MAX} characters. Check the name.`);
-  if (type === 'group' && !allowsShareGroups(image.features))
-    throw new RequestError('UNSUPPORTED_VERSION', `Configs of groups need ${requiredLevel(6)}`);
   if (type === 'unspecified' || type === 'founding') {
     const message = 'Resources of this type have no configs. Give topic, group, broker or cluster.';
     throw new RequestError('INVALID_REQUEST', message);

@@ -1,7 +1,7 @@
 // Delegation tokens (KIP-48). The controller keeps who owns a token and how long it lives. Its secret is derived from
 // its id by the brokers, and is never in the metadata.
-import { type Random, RequestError, randomUuid, requiredLevel } from '@moldau/base';
-import { allowsSecurityRecords, type ClusterImage, mayRenewToken, tokenRecord } from '@moldau/metadata';
+import { type Random, RequestError, randomUuid } from '@moldau/base';
+import { type ClusterImage, mayRenewToken, tokenRecord } from '@moldau/metadata';
 import type {
   CreateDelegationTokenRequest,
   DelegationTokenResponse,
@@ -25,10 +25,6 @@ export function createDelegationToken(
   { owner, requester, renewers, periodMs, maxLifetimeMs }: CreateDelegationTokenRequest,
   { random, wallMs }: { readonly random: Random; readonly wallMs: number },
 ): Decision<DelegationTokenResponse> {
-  if (!allowsSecurityRecords(image.features)) {
-    const message = `Delegation tokens need ${requiredLevel(7)}`;
-    throw new RequestError('UNSUPPORTED_VERSION', message);
-  }
   if ([owner, requester, ...renewers].join('').length > PRINCIPALS_LENGTH_MAX) {
     const message = `The principals of a token have at most ${PRINCIPALS_LENGTH_MAX} characters. Name fewer renewers.`;
     throw new RequestError('INVALID_REQUEST', message);

@@ -1,5 +1,4 @@
 import {
-  allowsFullMirrors,
   type ClusterImage,
   failoverEpochAt,
   firstProducerIdOf,
@@ -29,7 +28,7 @@ export function withFailovers<Response>(
   wallMs: number,
 ): Decision<Response> {
   const opened = decision.records.flatMap((record) => openedBy(image, record));
-  if (opened.length === 0 || !allowsFullMirrors(image.features)) return decision;
+  if (opened.length === 0) return decision;
   const now = failoverEpochAt(wallMs);
   const noted = [...new Set(opened.map(({ topicId }) => topicById(image, topicId)?.name ?? ''))]
     .map((topic) => ({ topic, epoch: Number(topicConfigValue(image, topic, SOURCE_EPOCH_CONFIG.name)) }))

@@ -32,9 +32,8 @@ export function foundCluster(clusterId: ClusterId, initialConfigs: ReadonlyMap<s
 
 /** @throws RequestError INVALID_CONFIG, which names the invalid config */
 export function checkInitialConfigs(configs: ReadonlyMap<string, string>): void {
-  const features = new Map([[METADATA_VERSION, METADATA_VERSION_DEFAULT]]);
   for (const [name, value] of configs) {
-    const problem = configProblem('cluster', name, value) ?? stallTimeProblem(features, { name, value });
+    const problem = configProblem('cluster', name, value) ?? stallTimeProblem({ name, value });
     if (problem !== undefined) throw new RequestError('INVALID_CONFIG', problem);
   }
 }

@@ -164,7 +164,7 @@ export function openingProblem(
   return isMirrorCopy(before, topic) && !isFailingBack ? undefined : fenceProblem(before, topic);
 }
 
-/** A command of an older version closes topics by their config, and relies on that. So an abort must leave them closed. */
+/** Whoever closes topics by their config relies on that. So an abort must leave them closed. */
 export function keptByConfigs({ mirrors }: ClusterImage, changes: readonly ConfigChange[]): MetadataRecord[] {
   const stopped = changes.flatMap((it) =>
     it.name === 'mirror.state' && it.value === 'stopped' ? it.resourceName : [],

@@ -1,8 +1,7 @@
 /** Changes the record of a mirror, and in the same batch the configs by which leaders close its topics. */
-import { RequestError, requiredLevel, unreachable } from '@moldau/base';
+import { RequestError, unreachable } from '@moldau/base';
 import {
   afterTransition,
-  allowsMirrorRecords,
   announcedTakeovers,
   type ClusterImage,
   isInScope,
@@ -42,8 +41,6 @@ export function alterMirror(
   request: AlterMirrorRequest,
   wallMs: number,
 ): Decision<AlterMirrorResponse> {
-  if (!allowsMirrorRecords(image.features))
-    throw new RequestError('UNSUPPORTED_VERSION', `Failovers that brokers enforce need ${requiredLevel(18)}`);
   const nowMs = Math.floor(wallMs);
   const old = storedRecord(image, request);
   const change = changeOf(image, old, request, nowMs);

@@ -1,7 +1,6 @@
 /** The configs that follow from the declarations of queues, and the rules that keep other requests from undoing them. */
 import { letterBytesMax, letterTopicsOf, RequestError } from '@moldau/base';
 import {
-  allowsQueueRecords,
   type ClusterImage,
   type ConfigResource,
   declaredQueue,
@@ -178,7 +177,7 @@ export function listingProblem(
   groups: readonly string[],
 ): RequestError | undefined {
   const { queues, queueGroups, mirrorState } = topicConfig(image, topic);
-  if (!allowsQueueRecords(image.features) || mirrorState === 'mirroring') return undefined;
+  if (mirrorState === 'mirroring') return undefined;
   // If several topics list a queue, all but one are copies.
   const removed = queues.find(
     ({ name, isStored }) => !groups.includes(name) && (isStored || topicsOfQueue(image, name).length === 1),

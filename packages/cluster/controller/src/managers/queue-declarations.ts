@@ -1,7 +1,6 @@
 /** Stores and ends the declarations of queues (docs/design/queues.md#declarations). */
-import { QUEUE_RULE_RANGES, RequestError, requiredLevel, topicNameProblem } from '@moldau/base';
+import { QUEUE_RULE_RANGES, RequestError, topicNameProblem } from '@moldau/base';
 import {
-  allowsQueueRecords,
   type ClusterImage,
   checkMirrorGuard,
   deadLetterTopicProblem,
@@ -247,8 +246,6 @@ function checkRights(
 
 /** @throws RequestError */
 function topicOf(image: ClusterImage, topicId: string): TopicImage {
-  if (!allowsQueueRecords(image.features))
-    throw new RequestError('UNSUPPORTED_VERSION', `The stored declarations of queues need ${requiredLevel(18)}`);
   const topic = topicById(image, topicId);
   if (topic !== undefined) return topic;
   throw new RequestError('UNKNOWN_TOPIC_OR_PARTITION', 'The topic of the queue was deleted. Create it again.');

@@ -4,9 +4,8 @@
  *
  *     never restored ──begin──> restoring ──last step, or `moldau storage reset`──> restored
  */
-import { counted, errorCodeFromNumber, NO_ERROR, RequestError, requiredLevel } from '@moldau/base';
+import { counted, errorCodeFromNumber, NO_ERROR, RequestError } from '@moldau/base';
 import {
-  allowsBackups,
   type ClusterImage,
   isGroupsTopic,
   isInternalTopic,
@@ -40,7 +39,6 @@ type StorageDecision = Decision<StorageChangeResponse>;
  * @throws RequestError
  */
 export function openStore(image: ClusterImage, { random }: DecisionContext): StorageDecision {
-  checkLevel(image);
   const mismatch = storeMismatch(image);
   if (mismatch !== undefined)
     throw new RequestError('INVALID_REQUEST', `backups, forks and undelete need a bucket, but ${mismatch}`);
@@ -128,19 +126,12 @@ function checkEmpty({ restoreId, topics }: ClusterImage): void {
  * dropped the partition manifests, so no topic must be created for them.
  */
 function checkFence(image: ClusterImage, fence: StorageCoordinatorFence = StorageCoordinatorFence.create({})): void {
-  checkLevel(image);
   checkStorageCoordinator(image, fence);
   if (fence.clusterManifest !== image.clusterManifest)
     throw new RequestError(
       'COORDINATOR_LOAD_IN_PROGRESS',
       'The storage coordinator has saved another cluster manifest since this request; try again.',
     );
-}
-
-function checkLevel({ features }: ClusterImage): void {
-  if (allowsBackups(features)) return;
-  const message = `backups, forks and undelete need ${requiredLevel(16)}`;
-  throw new RequestError('UNSUPPORTED_VERSION', message);
 }
 
 function isSetting({ record }: MetadataRecord): boolean {

@@ -4,7 +4,7 @@ import { ORIGINAL_DELETED_CONFIG } from '@moldau/settings';
 
 /**
  * Marks the topics in which mirrors have saved records of topics that are gone. Whoever gets such a name next must not
- * get the records with it. Needs level 18 of `metadata.version`.
+ * get the records with it.
  */
 export function markOrphanedSaves(image: ClusterImage, isGone: (topic: string) => boolean): MetadataRecord[] {
   return [...image.topics.values()].flatMap(({ name: resourceName }) => {

@@ -1,12 +1,5 @@
-import { RequestError, requiredLevel } from '@moldau/base';
-import {
-  allowsFullMirrors,
-  type ClusterImage,
-  checkMirrorGuard,
-  topicById,
-  topicConfigValue,
-  topicMirrorState,
-} from '@moldau/metadata';
+import { RequestError } from '@moldau/base';
+import { type ClusterImage, checkMirrorGuard, topicById, topicConfigValue, topicMirrorState } from '@moldau/metadata';
 import { PartitionChangeRecord, type RemoveTailRequest, type RemoveTailResponse } from '@moldau/proto';
 import { bucketRecoveryStart } from './bucket-recoveries.ts';
 import { type Decision, partitionChanges } from './decision.ts';
@@ -18,11 +11,6 @@ import { type Decision, partitionChanges } from './decision.ts';
  */
 export function removeTail(image: ClusterImage, request: RemoveTailRequest): Decision<RemoveTailResponse> {
   const { topicId, partition, offset, leaderEpoch } = request;
-  if (!allowsFullMirrors(image.features))
-    throw new RequestError(
-      'UNSUPPORTED_VERSION',
-      `Removing the last records of a partition needs ${requiredLevel(17)}`,
-    );
   checkMirrorGuard(image, request.guard);
   const topic = topicById(image, topicId);
   const state = topic?.partitions[partition];

@@ -1,7 +1,6 @@
-import { checkCount, RequestError, requiredLevel } from '@moldau/base';
+import { checkCount, RequestError } from '@moldau/base';
 import {
   allMemberships,
-  allowsTeams,
   type ClusterImage,
   isMember,
   membershipProblem,
@@ -21,10 +20,9 @@ const CHANGES_MAX = 1000;
 
 /** Adds and removes members of teams: all or none. A change that is made already is no error. @throws RequestError */
 export function alterTeams(
-  { features, teams }: ClusterImage,
+  { teams }: ClusterImage,
   { additions, removals, validateOnly }: AlterTeamsRequest,
 ): Decision<AlterTeamsResponse> {
-  if (!allowsTeams(features)) throw new RequestError('UNSUPPORTED_VERSION', `Teams need ${requiredLevel(17)}`);
   checkChanges([...additions, ...removals]);
   const added = additions.filter((each) => !isMember(teams, each));
   const removed = removals.filter((each) => isMember(teams, each));

@@ -4,7 +4,6 @@
  */
 import { type Random, RequestError, randomUuid, type TopicId } from '@moldau/base';
 import {
-  allowsBackups,
   backupConfig,
   type ClusterImage,
   clusterConfigValue,
@@ -73,8 +72,7 @@ export function internalTieringProblem(
   inForce: (config: string) => string,
 ): string | undefined {
   if (!isInternalTopic(topic)) return undefined;
-  if (!isGroupsTopic(topic) || !allowsBackups(image.features))
-    return `${topic} holds internal state of the brokers. It cannot be tiered.`;
+  if (!isGroupsTopic(topic)) return `${topic} holds internal state of the brokers. It cannot be tiered.`;
   const isInherited = (name: string): boolean => inForce(name) === clusterConfigValue(image, `log.${name}`);
   if (inForce('cleanup.policy') === 'compact' && ['local.retention.ms', 'local.retention.bytes'].every(isInherited))
     return undefined;

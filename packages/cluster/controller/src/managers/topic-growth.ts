@@ -1,5 +1,5 @@
 import { RequestError } from '@moldau/base';
-import { allowsQueueRecords, type ClusterImage, topicConfig } from '@moldau/metadata';
+import { type ClusterImage, topicConfig } from '@moldau/metadata';
 
 /**
  * Refuses more partitions for a topic that needs each key to stay in its partition. The controller does not know whether a
@@ -11,8 +11,7 @@ export function checkKeysMayMove(image: ClusterImage, topic: string): void {
   const { queueGroups, isCompacted, mirrorState } = topicConfig(image, topic);
   if (mirrorState === 'mirroring') return;
   if (queueGroups.length > 0) {
-    const way = allowsQueueRecords(image.features) ? 'run moldau queue delete' : 'unset queue.groups';
-    const message = `Topic ${topic} has declared queues. With more partitions, the keys and ids of their jobs would move. Declare a new queue; or let all jobs finish, and ${way} first.`;
+    const message = `Topic ${topic} has declared queues. With more partitions, the keys and ids of their jobs would move. Declare a new queue; or let all jobs finish, and run moldau queue delete first.`;
     throw new RequestError('INVALID_PARTITIONS', message);
   }
   if (isCompacted) {

@@ -7,12 +7,9 @@ import {
   type Random,
   RequestError,
   randomUuid,
-  requiredLevel,
   topicNameProblem,
 } from '@moldau/base';
 import {
-  allowsManyPartitions,
-  allowsMirrorRepairs,
   assignmentProblem,
   type BrokerState,
   type ClusterImage,
@@ -38,7 +35,6 @@ import {
   preferredZones,
   type RankOf,
   ranksBy,
-  repairConfigProblem,
   shardsRemark,
   type TopicImage,
   targetReplicas,
@@ -48,7 +44,6 @@ import {
   topicConfigValue,
   topicSizeProblem,
   unkeptText,
-  validationConfigProblem,
   zoneShortage,
 } from '@moldau/metadata';
 import type {
@@ -78,7 +73,7 @@ import { queueProblem } from './queues.ts';
 import { markOrphanedSaves } from './saved-topics.ts';
 import { newTier, tieringProblem, withStore } from './tiers.ts';
 import { checkKeysMayMove } from './topic-growth.ts';
-import { checkPlacementZones, checkZonesAllowed } from './zones.ts';
+import { checkPlacementZones } from './zones.ts';
 
 /** Maximum number of partitions in a request. Their batch stays far below the limit of a log entry (16 MiB). */
 const PARTITIONS_PER_REQUEST_MAX = 5_000;
@@ -87,8 +82,6 @@ const PARTITIONS_PER_REQUEST_MAX = 5_000;
  * The largest batch is a registration with an empty disk: about 110 bytes for each partition with the most replicas.
  */
 export const PARTITIONS_MAX = 100_000;
-/** The limit while a node may run a version from before level 11 of `metadata.version`. */
-const PARTITIONS_BELOW_LEVEL_MAX = 50_000;
 export const REPLICATION_FACTOR_MAX = 16;
 
 export function createTopics(
@@ -228,12 +221,9 @@ function planTopic(
   for (const { name, value } of isChecked ? values : []) {
     const problem =
       configProblem('topic', name, value) ??
-      validationConfigProblem(image, { name, value }) ??
       leaderZonesProblem(image, topic.name, { name, value }) ??
-      repairConfigProblem(image, { name, value }) ??
-      mirrorConfigProblem(image, { name: topic.name, state: 'none' }, { name, value });
+      mirrorConfigProblem({ name: topic.name, state: 'none' }, { name, value });
     if (problem !== undefined) throw new RequestError('INVALID_CONFIG', problem);
-    checkZonesAllowed(image, name, value);
   }
   const inForce = (config: string): string =>
     values.find(({ name }) => name === config)?.value ?? topicConfigValue(image, topic.name, config);
@@ -508,7 +498,7 @@ export function deleteTopics(
   const topics = decided.map(({ name, topicId }): DeletedTopic => ({ name, topicId }));
   const outcomes = decided.map(({ outcome }) => outcome);
   const isGone = (name: string): boolean => records.has(image.topicIds.get(name) ?? '');
-  const marks = allowsMirrorRepairs(image.features) ? markOrphanedSaves(image, isGone) : [];
+  const marks = markOrphanedSaves(image, isGone);
   return {
     records: [...marks, ...records.values()],
     respond: (metadataOffset) => ({ metadataOffset, outcomes, topics }),
@@ -603,15 +593,10 @@ class PartitionBudget {
   #inCluster = 0;
   readonly #inRequestMax: number;
   readonly #inClusterMax: number;
-  readonly #remedy: string;
 
   constructor(image: ClusterImage, { partitionsMax }: DecisionContext, inRequestMax = PARTITIONS_PER_REQUEST_MAX) {
     this.#inRequestMax = inRequestMax;
-    const isLimitedByLevel = partitionsMax === undefined && !allowsManyPartitions(image.features);
-    this.#inClusterMax = isLimitedByLevel ? PARTITIONS_BELOW_LEVEL_MAX : (partitionsMax ?? PARTITIONS_MAX);
-    this.#remedy = isLimitedByLevel
-      ? `Delete topics first. More partitions need ${requiredLevel(11)}`
-      : 'Delete topics first.';
+    this.#inClusterMax = partitionsMax ?? PARTITIONS_MAX;
     for (const topic of image.topics.values()) this.#inCluster += topic.partitions.length;
   }
 
@@ -626,7 +611,7 @@ class PartitionBudget {
     if (this.#inCluster + count > this.#inClusterMax) {
       throw new RequestError(
         'POLICY_VIOLATION',
-        `The cluster has ${this.#inCluster} partitions; the maximum is ${this.#inClusterMax}. ${this.#remedy}`,
+        `The cluster has ${this.#inCluster} partitions; the maximum is ${this.#inClusterMax}. Delete topics first.`,
       );
     }
   }

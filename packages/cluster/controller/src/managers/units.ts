@@ -2,8 +2,8 @@
  * Rejects registrations that would make the count of failure domains wrong. A broker stops at UNSUPPORTED_VERSION and
  * INVALID_CONFIG, and tries again after any other error.
  */
-import { type NodeId, RequestError, requiredLevel } from '@moldau/base';
-import { allowsUnits, type ClusterImage, domainsIn, failureDomain, hasReplica } from '@moldau/metadata';
+import { type NodeId, RequestError } from '@moldau/base';
+import { type ClusterImage, domainsIn, failureDomain, hasReplica } from '@moldau/metadata';
 import type { RegisterBrokerRecord } from '@moldau/proto';
 
 /** What else has the id of a broker that registers. */
@@ -16,8 +16,6 @@ interface IdOwners {
 /** @throws RequestError when the broker may not be in this unit, or may not leave its unit */
 export function checkUnit(image: ClusterImage, registration: RegisterBrokerRecord, owners: IdOwners): void {
   const { brokerId, unit } = registration;
-  if (unit !== undefined && !allowsUnits(image.features))
-    throw new RequestError('UNSUPPORTED_VERSION', `A unit of shards needs ${requiredLevel(17)}`);
   if (unit !== undefined && unit < 0)
     throw new RequestError('INVALID_CONFIG', `broker.unit is ${unit}. Give it the node.id of the unit's first shard.`);
   if (failureDomain(registration) !== domainsIn(image)(brokerId)) {

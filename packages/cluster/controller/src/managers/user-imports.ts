@@ -1,5 +1,5 @@
-import { base64Encode, type Crypto, checkCount, RequestError, requiredLevel, utf8Encode } from '@moldau/base';
-import { allowsFullMirrors, type ClusterImage, type ScramCredential } from '@moldau/metadata';
+import { base64Encode, type Crypto, checkCount, RequestError, utf8Encode } from '@moldau/base';
+import type { ClusterImage, ScramCredential } from '@moldau/metadata';
 import {
   type ImportedUser,
   type ImportUsersRequest,
@@ -29,8 +29,6 @@ export function importUsers(
   { users: wanted, validateOnly, needsPlaceholders }: ImportUsersRequest,
   crypto: Crypto,
 ): Decision<ImportUsersResponse> {
-  if (!allowsFullMirrors(image.features))
-    throw new RequestError('UNSUPPORTED_VERSION', `An import of users needs ${requiredLevel(17)}`);
   checkCount(wanted.length, USERS_MAX, 'users');
   if (new Set(wanted.map(({ user }) => user)).size < wanted.length)
     throw new RequestError('INVALID_REQUEST', 'The request contains a user twice. Name each user once.');

@@ -2,9 +2,8 @@
  * Rejects requests after which a partition could never be acknowledged, because all its replicas together are in fewer
  * zones than min.insync.zones.
  */
-import { type NodeId, RequestError, requiredLevel } from '@moldau/base';
+import { type NodeId, RequestError } from '@moldau/base';
 import {
-  allowsDeploymentFeatures,
   type ClusterImage,
   inSyncMinimum,
   originReplicas,
@@ -13,12 +12,6 @@ import {
   zoneShortage,
   zonesIn,
 } from '@moldau/metadata';
-
-/** @throws RequestError while older nodes may run, which would acknowledge and elect without regard to zones */
-export function checkZonesAllowed(image: ClusterImage, name: string, value: string | undefined): void {
-  if (name !== 'min.insync.zones' || value === undefined || allowsDeploymentFeatures(image.features)) return;
-  throw new RequestError('INVALID_CONFIG', `min.insync.zones needs ${requiredLevel(8)}`);
-}
 
 /** @throws RequestError when a new partition would have its replicas in too few zones */
 export function checkPlacementZones(

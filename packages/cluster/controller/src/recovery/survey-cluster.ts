@@ -47,10 +47,6 @@ export async function surveyCluster(ports: Pick<Ports, 'rpc'>, start: SurveyStar
       await add(runningNode(ports, address));
     } catch (cause) {
       if (!(cause instanceof RpcError)) throw cause;
-      if (cause.code === 'unimplemented')
-        throw new RequestError('UNSUPPORTED_VERSION', `${address} runs an older version: restart it with this one`, {
-          cause,
-        });
       if (!['refused', 'broken', 'deadline'].includes(cause.code))
         throw new RequestError('INVALID_REQUEST', `${address} runs, but rejects the survey: ${cause.message}`, {
           cause,

@@ -1,12 +1,5 @@
-import { durationText, type Ports, RAISE_LEVEL_COMMAND, type Timer } from '@moldau/base';
-import {
-  allowsSelfRepair,
-  type ClusterImage,
-  configResourceKey,
-  problemOf,
-  type RepairConfig,
-  repairConfig,
-} from '@moldau/metadata';
+import { durationText, type Ports, type Timer } from '@moldau/base';
+import { type ClusterImage, configResourceKey, problemOf, type RepairConfig, repairConfig } from '@moldau/metadata';
 import type { ClusterProblem } from '@moldau/proto';
 import { AUTO_REPAIR } from '@moldau/settings';
 
@@ -96,7 +89,6 @@ function modeProblems({ image, config, mode, wallMs }: RepairTurn): ClusterProbl
     image.configs.get(configResourceKey({ type, name: '' }))?.values.has(AUTO_REPAIR),
   );
   if (mode !== 'off' || isDecided || image.brokers.size < 2) return [];
-  const first = allowsSelfRepair(image.features) ? '' : `\`${RAISE_LEVEL_COMMAND}\` after the upgrade, and then `;
-  const nextStep = `to turn that on, run ${first}\`moldau cluster config set ${AUTO_REPAIR}=true\``;
+  const nextStep = `to turn that on, run \`moldau cluster config set ${AUTO_REPAIR}=true\``;
   return [problemOf('repair-off', { summary: 'the cluster does not repair itself', nextStep })];
 }

@@ -1,5 +1,5 @@
 import { type DirectoryId, type NodeId, type Ports, RequestError } from '@moldau/base';
-import { allowsSelfRepair, problemOf } from '@moldau/metadata';
+import { problemOf } from '@moldau/metadata';
 import type { ClusterProblem, RemoveVoterRequest, VoterSeatRecord } from '@moldau/proto';
 import type { Replica } from '@moldau/raft';
 import { AUTO_REPAIR } from '@moldau/settings';
@@ -34,8 +34,6 @@ export class VoterRepair implements RepairPart {
   readonly #writer: MetadataWriter;
   readonly #onReplaced: (voter: Replica) => void;
   readonly #waits = new Map<NodeId, VoterWait & { readonly sinceMs: number }>();
-  /** Seats at a level of `metadata.version` that cannot store them. They end with the term. */
-  readonly #unstoredSeats = new Map<NodeId, VoterSeatRecord>();
   /** Ids whose steps are in progress. */
   readonly #busy = new Set<NodeId>();
   /** The step that is not committed yet. */
@@ -73,7 +71,7 @@ export class VoterRepair implements RepairPart {
 
   /** The controllers whose vote is passing to a new directory. */
   get returningIds(): NodeId[] {
-    const seats = [...this.#writer.projected.voterSeats.values(), ...this.#unstoredSeats.values()];
+    const seats = [...this.#writer.projected.voterSeats.values()];
     return seats.filter(({ openAddress }) => openAddress !== '').map(({ nodeId }) => nodeId);
   }
 
@@ -81,7 +79,6 @@ export class VoterRepair implements RepairPart {
   async add(voter: Replica): Promise<void> {
     while (this.#performing !== undefined) await this.#performing;
     await this.#writer.quorum.addVoter(voter);
-    this.#unstoredSeats.delete(voter.nodeId);
   }
 
   /** Removes a voter for an operator. Unless it is replaced, the repair adds no other in its place. @throws RequestError */
@@ -167,14 +164,11 @@ export class VoterRepair implements RepairPart {
   }
 
   async #write(value: VoterSeatRecord): Promise<void> {
-    this.#unstoredSeats.delete(value.nodeId);
-    if (allowsSelfRepair(this.#writer.projected.features))
-      await this.#writer.write([{ record: { kind: 'voterSeat', value } }]).settled;
-    else this.#unstoredSeats.set(value.nodeId, value);
+    await this.#writer.write([{ record: { kind: 'voterSeat', value } }]).settled;
   }
 
   #seat(nodeId: NodeId): VoterSeatRecord {
-    const seat = this.#unstoredSeats.get(nodeId) ?? this.#writer.projected.voterSeats.get(nodeId);
+    const seat = this.#writer.projected.voterSeats.get(nodeId);
     return seat ?? { nodeId, openAddress: '', retired: [] };
   }
 

@@ -185,7 +185,7 @@ export class Handover {
         voter.hasFailed = attempt > 0;
         break;
       } catch (error) {
-        // The voter is down, cut off or of an older version, and is no candidate.
+        // The voter is down or cut off, and is no candidate.
         if (!(error instanceof RpcError || error instanceof RequestError)) throw error;
         logger.debug('voter does not list its visitors', { address: voter.channel.address, err: error });
         voter.hasFailed = true;

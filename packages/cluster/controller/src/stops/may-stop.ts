@@ -1,4 +1,4 @@
-import { type NodeId, type Ports, RequestError, RpcError } from '@moldau/base';
+import { type Ports, RequestError, RpcError } from '@moldau/base';
 import { ControllerService, type MayStopRequest, type MayStopResponse } from '@moldau/proto';
 import type { QuorumController } from '../quorum-controller.ts';
 import type { QuorumNode } from '../quorum-node.ts';
@@ -34,15 +34,11 @@ export async function askMayStop(
   try {
     return await channel.call(ControllerService.mayStop, request, { timeoutMs: RESPONSE_TIMEOUT_MS });
   } catch (error) {
-    throw error instanceof RpcError ? noResponseError(leaderId, error) : error;
+    if (!(error instanceof RpcError)) throw error;
+    throw new RequestError('REQUEST_TIMED_OUT', `Controller ${leaderId} did not answer: ${error.message}`, {
+      cause: error,
+    });
   } finally {
     channel.close();
   }
-}
-
-function noResponseError(leaderId: NodeId, cause: RpcError): RequestError {
-  if (cause.code !== 'unimplemented')
-    return new RequestError('REQUEST_TIMED_OUT', `Controller ${leaderId} did not answer: ${cause.message}`, { cause });
-  const message = `The active controller ${leaderId} runs an older version, which does not know this request. Upgrade all controllers first.`;
-  return new RequestError('UNSUPPORTED_VERSION', message, { cause });
 }

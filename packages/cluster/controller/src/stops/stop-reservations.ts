@@ -9,8 +9,8 @@
  *
  * A yes for a shard reserves the stop of each shard of its unit.
  */
-import { type NodeId, type Ports, RequestError, requiredLevel, type Timer } from '@moldau/base';
-import { allowsDeploymentFeatures, type ClusterImage, shardsOfUnit } from '@moldau/metadata';
+import { type NodeId, type Ports, RequestError, type Timer } from '@moldau/base';
+import { type ClusterImage, shardsOfUnit } from '@moldau/metadata';
 import type { MayStopRequest, MayStopResponse, MetadataRecord, StopReservationRecord } from '@moldau/proto';
 import type { Decision } from '../managers/decision.ts';
 import type { VoterState } from '../quorum-node.ts';
@@ -18,7 +18,6 @@ import { judgeStop, type StopVerdict } from './judge-stop.ts';
 
 /** Marks a role that the node of a reservation does not have. */
 const NO_RUN = -1;
-const NOT_STORED = `the reservation is lost when the active controller changes: stop one node at a time. A stored reservation needs ${requiredLevel(8)}`;
 
 /** The parts of the controller that the reservations need. */
 interface ReservingCluster {
@@ -70,11 +69,10 @@ export class StopReservations {
     if (!validateOnly) this.#log(nodeId, { reasons, warnings }, voters);
     for (const id of reserves ? shardsOfUnit([...image.brokers.values()], nodeId) : [])
       this.#hold(reservationOf(id, image, voters, Math.floor(this.#ports.clock.wallMs())));
-    const isVolatile = reserves && !allowsDeploymentFeatures(image.features);
     const response = {
       allowed,
       reasons,
-      warnings: isVolatile ? [...warnings, NOT_STORED] : warnings,
+      warnings,
       reservedMs: reserves ? this.#durationMs : 0,
     };
     return { records: this.#unwritten(), respond: () => response };
@@ -121,8 +119,7 @@ export class StopReservations {
 
   /** Returns the records that bring the metadata up to date, also after a batch was rejected. */
   #unwritten(): MetadataRecord[] {
-    const { features, stopReservations: stored } = this.#cluster.projected();
-    if (!allowsDeploymentFeatures(features)) return [];
+    const { stopReservations: stored } = this.#cluster.projected();
     const records: MetadataRecord[] = [];
     for (const nodeId of stored.keys()) {
       if (!this.#held.has(nodeId)) records.push({ record: { kind: 'removeStopReservation', value: { nodeId } } });

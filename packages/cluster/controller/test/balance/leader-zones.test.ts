@@ -117,11 +117,9 @@ describe('leader zones: configs', () => {
     expect(alter(new RepairModel('ab'), name, value)).toContain(text);
   });
 
-  test('both need level 18, and a new topic is checked too', () => {
+  test('a new topic is checked too', () => {
     const model = new RepairModel('ab');
     expect(create(model, 1, 'x')).toContain('which no broker has');
-    model.write([{ record: { kind: 'featureLevel', value: { name: 'metadata.version', level: 17 } } }]);
-    for (const text of [create(model, 1, 'a'), alter(model, DRAINED_ZONES, 'a')]) expect(text).toContain('level 18');
   });
 
   test('a stored zone without brokers is reported, and blocks no change', () => {

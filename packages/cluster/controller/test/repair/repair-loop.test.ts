@@ -1,4 +1,4 @@
-import { type ClusterImage, repairConfigProblem } from '@moldau/metadata';
+import type { ClusterImage } from '@moldau/metadata';
 import { SimDisk, SimProcess } from '@moldau/sim-host';
 import { expect, test } from 'vitest';
 import { RepairLoop } from '../../src/repair/repair-loop.ts';
@@ -19,16 +19,10 @@ async function hintsOf(image: ClusterImage): Promise<string[]> {
   return loop.problems.map(({ kind, nextStep }) => `${kind}: ${nextStep}`);
 }
 
-test('repair: an upgraded cluster gets a hint until somebody decides, and no setting below level 18', async () => {
+test('repair: an upgraded cluster gets a hint until somebody decides', async () => {
   const off = { resourceType: 'cluster', resourceName: '', name: 'auto.repair.enable', value: 'false' } as const;
-  for (const name of [off.name, 'auto.repair.keep.zones'])
-    expect(repairConfigProblem(cluster(), { ...off, name })).toContain('needs level 18');
-  expect(await hintsOf(cluster())).toEqual([expect.stringMatching(/^repair-off.*metadata-version raise/)]);
-  const raised = apply(cluster(), [
-    { record: { kind: 'featureLevel', value: { name: 'metadata.version', level: 18 } } },
-  ]);
-  expect(await hintsOf(raised)).toEqual([
+  expect(await hintsOf(cluster())).toEqual([
     'repair-off: to turn that on, run `moldau cluster config set auto.repair.enable=true`',
   ]);
-  expect(await hintsOf(apply(raised, [{ record: { kind: 'config', value: off } }]))).toEqual([]);
+  expect(await hintsOf(apply(cluster(), [{ record: { kind: 'config', value: off } }]))).toEqual([]);
 });

@@ -1,8 +1,7 @@
 import { type NodeId, present, type UnaryMethod } from '@moldau/base';
 import { type ClusterProblem, ControllerService, TimelineService } from '@moldau/proto';
 import { AUTO_REPAIR, REPAIR_PAUSED_UNTIL } from '@moldau/settings';
-import { describe, expect, test, vi } from 'vitest';
-import { MetadataWriter } from '../../src/metadata-writer.ts';
+import { describe, expect, test } from 'vitest';
 import { ControllerNode, TestBroker, World } from '../world.ts';
 
 /** Three controllers, or more. One of the followers is the subject. */
@@ -155,23 +154,13 @@ describe('voter repair', () => {
     expect(await mayStop()).toMatchObject({ allowed: true, warnings: [] });
   });
 
-  test.each([
-    ['18', 'completed'],
-    ['18', 'given up'],
-    ['17', 'completed'],
-    ['17', 'given up'],
-  ])("at level %s no voter may stop until an operator's replacement is %s", async (level, end) => {
-    const writes = vi.spyOn(MetadataWriter.prototype, 'write');
+  test.each(['completed', 'given up'])("no voter may stop until an operator's replacement is %s", async (end) => {
     const quorum = await Quorum.start();
-    // No request lowers the level.
-    const value = { name: 'metadata.version', level: Number(level) };
-    (writes.mock.contexts.at(-1) as MetadataWriter).write([{ record: { kind: 'featureLevel', value } }]);
-    writes.mockRestore();
     const old = { nodeId: quorum.nodeId, directoryId: quorum.vote() ?? '' };
     const mayStop = () => quorum.call(ControllerService.mayStop, { nodeId: 11, validateOnly: true });
     quorum.node.kill();
     await quorum.call(ControllerService.removeVoter, { ...old, isReplaced: true });
-    expect(quorum.world.active?.image.voterSeats.size).toBe(level === '18' ? 1 : 0);
+    expect(quorum.world.active?.image.voterSeats.size).toBe(1);
     const reasons = [expect.stringContaining(`controller ${quorum.nodeId} is not in sync`)];
     expect(await mayStop()).toMatchObject({ allowed: false, reasons });
     if (end === 'given up') await quorum.call(ControllerService.removeVoter, { ...old, isReplaced: false });

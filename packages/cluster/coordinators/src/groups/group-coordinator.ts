@@ -1,21 +1,9 @@
+import type { ErrorCode, LeaderEpoch, MetricSample, Ports, Random } from '@moldau/base';
 import {
-  type ErrorCode,
-  type LeaderEpoch,
-  type MetricSample,
-  type Ports,
-  type Random,
-  requiredLevel,
-} from '@moldau/base';
-import {
-  allowsBackups,
-  allowsServerAssignment,
-  allowsShareGroups,
-  allowsTransactions,
   type BrokerState,
   type ClusterDelta,
   closedGroups,
   closesGroup,
-  isLevelTooLow,
   type TopicImage,
   topicById,
   topicByName,
@@ -51,7 +39,7 @@ import {
 import { heartbeatFault } from './modern/heartbeat-checks.ts';
 import { memberTimes } from './modern/member-times.ts';
 import { describeModern, type ModernDescription } from './modern/modern-description.ts';
-import { type ModernGroupState, type ModernHeartbeat, type Rejection, reject } from './modern/modern-group.ts';
+import { type ModernGroupState, type ModernHeartbeat, reject } from './modern/modern-group.ts';
 import type { ModernOutcome } from './modern/modern-groups.ts';
 import type { ModernGroupType } from './modern/modern-records.ts';
 import { TopicPatterns } from './modern/topic-patterns.ts';
@@ -173,10 +161,7 @@ export class GroupCoordinator {
 
   constructor(ports: CoordinatorPorts & Pick<Ports, 'random'>, options: GroupCoordinatorOptions) {
     const { metadata, settings, events, hasAuthorizer } = options;
-    const topic = new InternalTopic(
-      metadata,
-      offsetsTopic(settings, () => metadata.image().features),
-    );
+    const topic = new InternalTopic(metadata, offsetsTopic(settings));
     this.closedTopics = new ClosedTopics(ports.clock);
     this.#random = ports.random;
     this.#others = options;
@@ -312,7 +297,7 @@ export class GroupCoordinator {
     { needsMemberId }: { readonly needsMemberId: boolean },
   ): Promise<ModernHeartbeatOutcome> {
     const { heartbeatIntervalMs } = this.#context.timesOf(type, groupId);
-    const fault = this.#modernFault(type) ?? heartbeatFault(type, request, { needsMemberId });
+    const fault = heartbeatFault(type, request, { needsMemberId });
     if (fault !== undefined) return { ...fault, heartbeatIntervalMs };
     const shard = this.#shardOf(groupId);
     if (shard === 'INVALID_GROUP_ID')
@@ -328,7 +313,7 @@ export class GroupCoordinator {
   async createShareGroup(groupId: string): Promise<ErrorCode | undefined> {
     const shard = this.#shardOf(groupId);
     if (typeof shard === 'string') return shard;
-    return this.#modernFault('share')?.error ?? (await shard.modern.createShareGroup(groupId));
+    return await shard.modern.createShareGroup(groupId);
   }
 
   /** Returns why a member cannot fetch offsets with this epoch; undefined if it can. */
@@ -388,7 +373,6 @@ export class GroupCoordinator {
     request: TransactionCommitRequest,
   ): Promise<readonly (ErrorCode | undefined)[]> {
     const reject = (error: ErrorCode): readonly ErrorCode[] => request.offsets.map(() => error);
-    if (isLevelTooLow(this.#topic.image, allowsTransactions)) return reject('UNSUPPORTED_VERSION');
     const before = this.#shardOf(groupId);
     if (typeof before === 'string') return reject(before);
     // Checked first, so that a rejected member adds no partition to the transaction.
@@ -549,7 +533,6 @@ export class GroupCoordinator {
     const committedMs = shard.ageMs;
     const expiresMs =
       retentionMs === undefined ? undefined : Math.min(committedMs + retentionMs, Number.MAX_SAFE_INTEGER);
-    const storesId = expiresMs === undefined || allowsBackups(this.#topic.image.features);
     // OffsetFetch cannot return a longer string, and some versions of the record cannot hold it.
     const metadataBytesMax = Math.min(this.#settings.offsetMetadataBytesMax, STRING_BYTES_MAX);
     const accepted: CommittedOffset[] = [];
@@ -567,7 +550,7 @@ export class GroupCoordinator {
       const isNew = shard.offsets.get(groupId)?.has(topic.name, each.partition) !== true;
       if (isNew && --room < 0) return 'INVALID_COMMIT_OFFSET_SIZE';
       const { offset, leaderEpoch, metadata, partition } = each;
-      const entry = { offset, leaderEpoch, metadata, committedMs, expiresMs, topicId: storesId ? topic.topicId : '' };
+      const entry = { offset, leaderEpoch, metadata, committedMs, expiresMs, topicId: topic.topicId };
       accepted.push({ topic: topic.name, partition, entry });
       return undefined;
     });
@@ -582,14 +565,6 @@ export class GroupCoordinator {
   #topicOf({ topic, topicId }: TopicReference): TopicImage | undefined {
     const { image } = this.#topic;
     return topic === '' ? topicById(image, topicId) : topicByName(image, topic);
-  }
-
-  /** Groups of a new kind are rejected until all brokers can read their records. */
-  #modernFault(type: ModernGroupType): Rejection | undefined {
-    if (!isLevelTooLow(this.#topic.image, type === 'share' ? allowsShareGroups : allowsServerAssignment))
-      return undefined;
-    const name = type === 'share' ? 'share groups' : 'group.protocol=consumer';
-    return reject('UNSUPPORTED_VERSION', `For ${name} the cluster needs ${requiredLevel(6)}`);
   }
 }
 

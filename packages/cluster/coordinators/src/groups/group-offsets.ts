@@ -43,8 +43,7 @@ export type ExpiryRule =
 
 /**
  * The offsets of one group. Clients get only replicated offsets, which are final. Offsets that are only appended are
- * kept too, since they may still be replicated. Until then, their partitions do not expire, and a trim rewrites them
- * with the appended value.
+ * kept too, since they may still be replicated. Until then, their partitions do not expire.
  *
  * Offsets of a transaction are pending until it ends. The record with the highest offset in the log counts, also if an
  * earlier record's transaction commits after it. Compaction keeps the same record.

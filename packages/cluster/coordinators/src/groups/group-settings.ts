@@ -71,13 +71,8 @@ export interface GroupSettings {
   readonly topicPartitions: number;
   /** `offsets.topic.replication.factor`: limited to the number of brokers. Default 3. */
   readonly topicReplicationFactor: number;
-  /** `offsets.topic.segment.bytes`. Default 16 MiB, since a trim frees only whole segments. */
+  /** `offsets.topic.segment.bytes`. Default 16 MiB, since compaction leaves out the last segment. */
   readonly topicSegmentBytes: number;
-  /**
-   * A partition of the offsets topic is trimmed when it has grown by this, or by twice the size of its state. Default 4
-   * MiB.
-   */
-  readonly trimBytesMin: number;
 }
 
 export const GROUP_SETTINGS_DEFAULT: GroupSettings = {
@@ -104,5 +99,4 @@ export const GROUP_SETTINGS_DEFAULT: GroupSettings = {
   topicPartitions: 12,
   topicReplicationFactor: 3,
   topicSegmentBytes: 16 * 1024 * 1024,
-  trimBytesMin: 4 * 1024 * 1024,
 };

@@ -6,7 +6,6 @@ import { Shard, type ShardPartition } from '../runtime/shard.ts';
 import { Group, type MemberInGeneration } from './group.ts';
 import type { GroupContext } from './group-context.ts';
 import { type ExpiryRule, GroupOffsets, type NamedPartition } from './group-offsets.ts';
-import { GroupTrim } from './group-trim.ts';
 import {
   type GroupEffect,
   type GroupNow,
@@ -52,7 +51,6 @@ export class GroupShard extends Shard<GroupRecord> {
   /** The latest snapshot of each group in the log. */
   readonly snapshots: Map<string, GroupSnapshot> = new Map();
   readonly #context: GroupContext;
-  readonly #trim: GroupTrim;
   readonly #joins = new Map<number, (response: JoinResponse) => void>();
   readonly #syncs = new Map<number, (response: SyncResponse) => void>();
   /** Callbacks of writes that are not answered yet. */
@@ -68,9 +66,6 @@ export class GroupShard extends Shard<GroupRecord> {
     super(context, GROUP_RECORDS, of);
     this.#context = context;
     this.#openedMs = context.clock.nowMs();
-    this.#trim = new GroupTrim(this, this.log, context.settings.trimBytesMin, () => {
-      return of.partition.log.config.compaction !== undefined;
-    });
     this.modern = new ModernGroups(context, this, this.log);
   }
 
@@ -220,7 +215,7 @@ export class GroupShard extends Shard<GroupRecord> {
     this.log.step(({ kind, group }) => kind !== 'offset' && group === groupId, run);
   }
 
-  /** Called periodically. Handles deadlines and trims the log if it has grown. */
+  /** Called periodically. Handles deadlines. */
   sweep(nowMs: number, stalledMs: number): void {
     this.log.expire(nowMs);
     if (!this.log.isLoaded || this.hasEnded) return;
@@ -231,7 +226,6 @@ export class GroupShard extends Shard<GroupRecord> {
       this.step(groupId, () => this.#carryOut(groupId, group, group.tick(this.#now(), stalledMs)));
     }
     this.modern.sweep(stalledMs);
-    this.#trim.step();
   }
 
   /** Deletes the offsets for which an operator or a client has set a time, and groups that have nothing left. */

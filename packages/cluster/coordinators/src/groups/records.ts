@@ -11,7 +11,7 @@ import { decodeModernRecord, encodeModernRecord, type ModernRecord } from './mod
 //                       2     string group                                     a group
 //   offset i16 version: 3     i64 offset, i32 leader epoch, string metadata, i64 committed at
 //                       1     i64 offset, string metadata, i64 committed at, i64 expires at; optional topic id
-//                       4     as 3, string and tags compact; tag 0: topic id; tag 77, empty: a mirror wrote it (level 17)
+//                       4     as 3, string and tags compact; tag 0: topic id; tag 77, empty: a mirror wrote it
 //   group  i16 version: 3     string protocol type, i32 generation, string protocol, string leader, i64 state since,
 //                             i32 count; each member: string id, string instance id, string client id,
 //                             string client host, i32 rebalance timeout, i32 session timeout, bytes subscription,

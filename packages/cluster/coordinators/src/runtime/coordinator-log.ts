@@ -78,8 +78,6 @@ export interface CoordinatedPartition {
   readonly leader: Leadership;
   /** Records that the operator has given up. Each counts as the deletion of its key. */
   readonly skipped: ReadonlySet<Offset>;
-  /** Below level 10 an operator cannot name records, and older brokers leave out those that they cannot read. */
-  readonly skipsUnreadable: boolean;
 }
 
 export interface CoordinatorLogEvents<R> {
@@ -165,7 +163,7 @@ export class CoordinatorLog<R> implements ReplicaListener {
   readonly #format: RecordFormat<R>;
   readonly #partition: Replica;
   readonly #leader: Leadership;
-  readonly #skipping: Pick<CoordinatedPartition, 'skipped' | 'skipsUnreadable'>;
+  readonly #skipped: ReadonlySet<Offset>;
   /** The log end offset when this coordinator began. */
   readonly #replayEnd: Offset;
   readonly #events: CoordinatorLogEvents<R>;
@@ -190,14 +188,14 @@ export class CoordinatorLog<R> implements ReplicaListener {
   constructor(
     ports: CoordinatorPorts,
     format: RecordFormat<R>,
-    { partition, leader, ...skipping }: CoordinatedPartition,
+    { partition, leader, skipped }: CoordinatedPartition,
     events: CoordinatorLogEvents<R>,
   ) {
     this.#ports = ports;
     this.#format = format;
     this.#partition = partition;
     this.#leader = leader;
-    this.#skipping = skipping;
+    this.#skipped = skipped;
     this.#replayEnd = partition.log.endOffset;
     this.#events = events;
     this.#ageClock = new AgeClock(ports.clock);
@@ -230,7 +228,7 @@ export class CoordinatorLog<R> implements ReplicaListener {
     return this.#outage;
   }
 
-  /** Bytes read and appended since the last trim, or since the start. */
+  /** Bytes read and appended since the start. */
   get bytes(): number {
     return this.#bytes;
   }
@@ -428,16 +426,6 @@ export class CoordinatorLog<R> implements ReplicaListener {
     }
   }
 
-  /** Deletes the records below the offset. They and the records that replace them must be replicated. */
-  trimTo(offset: Offset): void {
-    if (!this.#hasEnded) this.#partition.log.advanceStartOffset(offset);
-  }
-
-  /** Resets the byte count after a trim. */
-  restartBytes(bytes: number): void {
-    this.#bytes = bytes;
-  }
-
   moved(): void {
     this.#takeEffect();
     this.#reached();
@@ -521,7 +509,7 @@ export class CoordinatorLog<R> implements ReplicaListener {
   }
 
   #applyMarker(bytes: Uint8Array, header: BatchHeader, position: number): void {
-    if (this.#skipping.skipped.has(header.baseOffset)) {
+    if (this.#skipped.has(header.baseOffset)) {
       this.#warn(SKIPPED, header.baseOffset);
       return;
     }
@@ -550,7 +538,7 @@ export class CoordinatorLog<R> implements ReplicaListener {
   }
 
   #replayRecord({ key, value }: KeyAndValue, place: RecordPlace): void {
-    const isSkipped = this.#skipping.skipped.has(place.offset);
+    const isSkipped = this.#skipped.has(place.offset);
     // If it were only left out, an earlier record of its key would count until compaction removes that one.
     const record = this.#format.decode(key, isSkipped ? null : value);
     if (record !== undefined) this.#events.replayed(record, place);
@@ -561,8 +549,7 @@ export class CoordinatorLog<R> implements ReplicaListener {
 
   /** Returns whether the replay goes on without a record that it could not apply, and logs it if so. */
   #leavesOut(offset: Offset, error: unknown): boolean {
-    const { skipped, skipsUnreadable } = this.#skipping;
-    if (!skipped.has(offset) && !(skipsUnreadable && error instanceof MalformedBytesError)) return false;
+    if (!this.#skipped.has(offset)) return false;
     const { topic, partition } = this.#partition;
     const fields = { topic, partition, offset, err: error };
     this.#ports.logger.error('coordinator record cannot be read and is skipped', fields);
@@ -608,7 +595,7 @@ export class CoordinatorLog<R> implements ReplicaListener {
     const note = ({ key, value }: KeyAndValue, offset: Offset): void => {
       const record = this.#format.decode(key, value);
       if (record === undefined || !concerns(record)) return;
-      if (value === null || this.#skipping.skipped.has(offset)) latest.delete(key.join());
+      if (value === null || this.#skipped.has(offset)) latest.delete(key.join());
       else latest.set(key.join(), offset);
     };
     const read = (bytes: Uint8Array, from: Offset): void => {

@@ -1,5 +1,5 @@
 import type { Clock, Offset } from '@moldau/base';
-import { allowsTuningConfigs, type ClusterImage, skippedOffsets } from '@moldau/metadata';
+import { type ClusterImage, skippedOffsets } from '@moldau/metadata';
 import type { Coverage } from '@moldau/proto';
 import type { Replica } from './broker-access.ts';
 import type { CoordinatedPartition, CoordinatorFault } from './coordinator-log.ts';
@@ -55,7 +55,7 @@ export class Shards<S extends AnyShard> {
     if (held !== undefined && (!held.shard.hasEnded || held.of.leader === leader)) return;
     const { image } = this.#topic;
     const skipped = skippedOffsets(image, partition);
-    const of = { partition, leader, skipped, skipsUnreadable: !allowsTuningConfigs(image.features) };
+    const of = { partition, leader, skipped };
     const shard: S = this.#options.create({ ...of, ended: () => this.#ended(shard) });
     shard.load();
     this.#byPartition.set(partition.partition, { shard, of });

@@ -4,7 +4,7 @@ import type { RecordFormat } from '../runtime/coordinator-log.ts';
 import { readString, string } from '../runtime/record-fields.ts';
 import { coordinatorKey, SHARE_RECORDS, type SharePartitionKey, type ShareRecord } from './share-records.ts';
 
-// The used permits of rate limits with long windows, from level 18 of `metadata.version` on. Each lies in
+// The used permits of rate limits with long windows. Each lies in
 // `__share_group_state` beside the state of its partition 0, and is not part of it: a reset of the offsets frees no permit.
 //
 //   key     i16 9, string group with i16 length, 16 bytes topic id

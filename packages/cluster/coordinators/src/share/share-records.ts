@@ -24,13 +24,13 @@ import type { StateBatch, StoredState } from './state-batch.ts';
 // A record without a value is a deletion. Each tagged field is an i64:
 //
 //   value     0 sequence of the write; 1 and 2 the totals of records that were given up and deleted;
-//             3 is 1 if a mirror wrote it (level 17)
-//   batch     0 Unix time at which it is due; 1 `passedMs`; 2 `waitingCount`; 3 `lockEndMs` and 4 `lockLeftMs` (level 18)
+//             3 is 1 if a mirror wrote it
+//   batch     0 Unix time at which it is due; 1 `passedMs`; 2 `waitingCount`; 3 `lockEndMs` and 4 `lockLeftMs`
 //
-// Tags 1 and 2 and the state `delayed` need level 12 of `metadata.version`. From level 17 on, the state 6 is `delayed` with a
-// `waitingList`, which stands before the tags: its length as an unsigned varint, and its bytes.
+// The state 6 is `delayed` with a `waitingList`, which stands before the tags: its length as an unsigned varint, and
+// its bytes.
 //
-// From level 18 on, tag 4 of a snapshot has the epochs of its leader's log, each as i32 epoch and i64 start offset.
+// Tag 4 of a snapshot has the epochs of its leader's log, each as i32 epoch and i64 start offset.
 // The key of an update's later part begins with i16 2, and ends with the number of that part as u8.
 // Tag 9 of a snapshot is its `firstPartitionCount` as i32.
 // Tag 8 of a batch has the bytes of its `retryList`.

@@ -9,18 +9,7 @@ import {
   type RpcHandler,
   unaryHandler,
 } from '@moldau/base';
-import {
-  allowsFoldedRetries,
-  allowsFullMirrors,
-  allowsRateWindows,
-  allowsShareEpochs,
-  allowsShareGroups,
-  areFatesValid,
-  isLevelTooLow,
-  lastRecoveryEpoch,
-  shareStateWithin,
-  topicById,
-} from '@moldau/metadata';
+import { areFatesValid, lastRecoveryEpoch, shareStateWithin, topicById } from '@moldau/metadata';
 import {
   type ClaimedTopic,
   KeptShareState,
@@ -57,19 +46,14 @@ export const GROUP_ID_LENGTH_MAX = 4096;
 export class ShareStateCoordinator {
   readonly shards: Shards<ShareStateShard>;
   readonly closedTopics: ClosedTopics;
-  readonly #topic: InternalTopic;
 
   constructor(ports: CoordinatorPorts, topic: InternalTopic, settings: ShareSettings) {
     this.closedTopics = new ClosedTopics(ports.clock);
-    this.#topic = topic;
     const context: ShareStateContext = {
       ...ports,
       settings,
       hasRoom: () => this.shards.size < settings.statesMax,
-      storesEpochs: () => allowsShareEpochs(topic.image.features),
-      allowsParts: () => allowsFoldedRetries(topic.image.features),
-      partitionCount: (topicId) =>
-        allowsShareEpochs(topic.image.features) ? topicById(topic.image, topicId)?.partitions.length : undefined,
+      partitionCount: (topicId) => topicById(topic.image, topicId)?.partitions.length,
       isDeleted: (topicId, leaderEpoch) =>
         topicById(topic.image, topicId) === undefined && Math.max(leaderEpoch, 0) >= lastRecoveryEpoch(topic.image),
     };
@@ -118,7 +102,7 @@ export class ShareStateCoordinator {
       unaryHandler(ShareCoordinationService.storeRateWindow, async ({ groupId, topicId, window, ...seen }) => {
         if (!isRateWindow(window)) throw new RequestError('INVALID_REQUEST', 'the window is missing or too large');
         const key = { groupId, topicId, partition: 0 };
-        const shard = isLevelTooLow(this.#topic.image, allowsRateWindows) ? 'UNSUPPORTED_VERSION' : this.#shardOf(key);
+        const shard = this.#shardOf(key);
         const outcome = typeof shard === 'string' ? shard : await shard.storeRate(key, { window, ...seen });
         return typeof outcome === 'string'
           ? { errorCode: errorNumber(outcome), conflict: undefined }
@@ -127,7 +111,7 @@ export class ShareStateCoordinator {
       unaryHandler(ShareCoordinationService.listShareStates, ({ groupId }) => Promise.resolve(this.#list(groupId))),
       unaryHandler(ShareCoordinationService.mirrorShareState, async (request) => {
         const { key, records, rateWindow } = decodeKeptState(request);
-        const shard = isLevelTooLow(this.#topic.image, allowsFullMirrors) ? 'UNSUPPORTED_VERSION' : this.#shardOf(key);
+        const shard = this.#shardOf(key);
         if (typeof shard === 'string') throw new RequestError(shard, `the coordinator of the queue answered ${shard}`);
         const error = await shard.mirror(key, records, request.expectedStateEpoch);
         return { errorCode: outcomeNumber(error ?? (await this.#copyRate(shard, key, rateWindow))) };
@@ -157,13 +141,12 @@ export class ShareStateCoordinator {
     return (await this.#copyRate(shard, key, sent.rateWindow)) ?? (await shard.restore(key, records));
   }
 
-  /** Below level 18 no window is stored, and each leader begins with all permits. */
   async #copyRate(
     shard: ShareStateShard,
     key: SharePartitionKey,
     window: StoredRateWindow | undefined,
   ): Promise<ErrorCode | undefined> {
-    if (window === undefined || isLevelTooLow(this.#topic.image, allowsRateWindows)) return undefined;
+    if (window === undefined) return undefined;
     return key.partition === 0 && isRateWindow(window) ? await shard.replaceRate(key, window) : 'INVALID_REQUEST';
   }
 
@@ -223,7 +206,6 @@ export class ShareStateCoordinator {
   }
 
   #shardOf(key: SharePartitionKey): ShareStateShard | ErrorCode {
-    if (isLevelTooLow(this.#topic.image, allowsShareGroups)) return 'UNSUPPORTED_VERSION';
     if (key.groupId.length > GROUP_ID_LENGTH_MAX) return 'INVALID_GROUP_ID';
     if (this.closedTopics.has(key.topicId)) return 'COORDINATOR_LOAD_IN_PROGRESS';
     // The topic itself may be missing here, since its leader can have newer metadata.

@@ -15,11 +15,7 @@ export interface ShareStateContext extends CoordinatorPorts {
   readonly settings: ShareSettings;
   /** Whether this broker may coordinate another state. */
   readonly hasRoom: () => boolean;
-  /** Whether `metadata.version` lets a state store the epochs of its leader. */
-  readonly storesEpochs: () => boolean;
-  /** Whether it allows an update in parts. */
-  readonly allowsParts: () => boolean;
-  /** Returns the number of a topic's partitions, if `metadata.version` lets a state store it. */
+  /** Returns the number of a topic's partitions, if this broker knows the topic. */
   readonly partitionCount: (topicId: string) => number | undefined;
   /**
    * Whether the metadata of this broker lacks the topic of a state with this leader epoch. That proves nothing for a
@@ -68,7 +64,7 @@ export class ShareStateShard extends Shard<ShardRecord> {
     epochs: readonly ShareEpochStart[],
   ): Promise<ShareStateValue | ErrorCode> {
     const state = this.#states.get(coordinatorKey(key))?.state;
-    const stored = this.#context.storesEpochs() && epochs.length > 0 ? epochs.slice(-EPOCHS_STORED_MAX) : undefined;
+    const stored = epochs.length > 0 ? epochs.slice(-EPOCHS_STORED_MAX) : undefined;
     if (state === undefined) {
       if (!this.#context.hasRoom()) return 'COORDINATOR_NOT_AVAILABLE';
       const created = { ...this.#created(key, -1, leaderEpoch), epochs: stored };
@@ -87,7 +83,7 @@ export class ShareStateShard extends Shard<ShardRecord> {
     const change = state.change(
       { stateEpoch: value.stateEpoch, leaderEpoch, sequence },
       { ...value, batches: [], fates: undefined },
-      { opened: stored },
+      stored,
     );
     return (await this.#write(key, change)) ?? { ...value, leaderEpoch, sequence };
   }
@@ -123,10 +119,7 @@ export class ShareStateShard extends Shard<ShardRecord> {
   async write(key: SharePartitionKey, writer: Writer, of: StoredRecords): Promise<ErrorCode | undefined> {
     const state = this.#states.get(coordinatorKey(key))?.state;
     if (state === undefined) return 'FENCED_STATE_EPOCH';
-    return (
-      state.fault(writer) ??
-      (await this.#write(key, state.change(writer, of, { allowsParts: this.#context.allowsParts() })))
-    );
+    return state.fault(writer) ?? (await this.#write(key, state.change(writer, of)));
   }
 
   /** Replaces the state by one that begins at the offset, or deletes it. */

@@ -107,13 +107,13 @@ export class ShareState {
   /**
    * Returns the record for a change, without applying it.
    *
-   * @param of `opened`: the epochs of a leader that opens the state. Only a snapshot stores them, so that updates stay
-   * small. `allowsParts`: whether `metadata.version` allows an update in parts
+   * @param opened the epochs of a leader that opens the state. Only a snapshot stores them, so that updates stay
+   * small
    */
   change(
     writer: Writer,
     { startOffset, batches, totals = this.#update.totals, fates }: StoredRecords,
-    of: { readonly opened?: readonly ShareEpochStart[] | undefined; readonly allowsParts?: boolean } = {},
+    opened?: readonly ShareEpochStart[],
   ): ShareStateChange {
     const { snapshotEpoch, firstPartitionCount } = this.#snapshot;
     const { stateEpoch, leaderEpoch, sequence } = writer;
@@ -129,10 +129,10 @@ export class ShareState {
     // A small write, such as the renewal of a lease, must not cause a snapshot between two usual ones.
     const changeSize = Math.max(sizeInBatches(batches), (2 * this.#snapshotSize) / (this.#snapshot.batches.length + 1));
     const stateSize = this.#snapshotSize + fateBatches(this.#snapshot);
-    const partsMax = of.allowsParts && stateSize >= PARTED_BATCHES_MIN ? PARTS_MAX : 1;
+    const partsMax = stateSize >= PARTED_BATCHES_MIN ? PARTS_MAX : 1;
     const updateBatchesMax = Math.max(UPDATE_BATCHES_MIN, Math.sqrt((stateSize * changeSize) / partsMax));
     const known = this.#epochsOf(leaderEpoch);
-    const epochs = known ?? of.opened;
+    const epochs = known ?? opened;
     if (epochs === known && stateEpoch === this.#snapshot.stateEpoch) {
       const { parts: part, size: closedSize } = this.#closed;
       const size = sizeInBatches(update) + fateBatches(value);

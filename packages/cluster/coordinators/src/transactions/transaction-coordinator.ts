@@ -1,16 +1,14 @@
 import {
   type ErrorCode,
   type LeaderEpoch,
-  type Logger,
   type MetricSample,
   type NodeId,
   type PartitionId,
   type ProducerId,
   RequestError,
-  requiredLevel,
   type TopicId,
 } from '@moldau/base';
-import { allowsTransactions, type BrokerState, isLevelTooLow, topicById } from '@moldau/metadata';
+import { type BrokerState, topicById } from '@moldau/metadata';
 import type { Coverage } from '@moldau/proto';
 import type { MetadataAccess } from '../runtime/broker-access.ts';
 import type { BrokerChannels } from '../runtime/broker-channels.ts';
@@ -103,17 +101,14 @@ export class TransactionCoordinator {
   readonly shards: Shards<TransactionShard>;
   /** While it is on, no commit is decided. */
   readonly hold: Hold;
-  readonly #logger: Logger;
   readonly #settings: TransactionSettings;
   readonly #topic: InternalTopic;
   readonly #markers: MarkerSender;
   readonly #counters = new TransactionCounters();
-  #hasWarned = false;
 
   constructor(ports: CoordinatorPorts, { metadata, channels, newProducerId, settings }: TransactionCoordinatorOptions) {
     const topic = new InternalTopic(metadata, transactionsTopic(settings));
     this.hold = new Hold(ports);
-    this.#logger = ports.logger;
     this.#settings = settings;
     this.#topic = topic;
     this.#markers = new MarkerSender({ ...ports, image: () => topic.image, channels });
@@ -158,17 +153,6 @@ export class TransactionCoordinator {
 
   // Called for clients and for the leaders of partitions.
 
-  /** Whether the level of `metadata.version` allows transactions, or is unknown. Logs the reason if it does not. */
-  get isAllowed(): boolean {
-    if (!isLevelTooLow(this.#topic.image, allowsTransactions)) return true;
-    if (!this.#hasWarned) {
-      const toAllow = `transactions need ${requiredLevel(6)}`;
-      this.#logger.warn('transactions are rejected, because metadata.version is below level 6', { toAllow });
-    }
-    this.#hasWarned = true;
-    return false;
-  }
-
   /**
    * Returns the broker that coordinates a transactional id.
    *
@@ -177,8 +161,6 @@ export class TransactionCoordinator {
    */
   async find(transactionalId: string): Promise<BrokerState> {
     if (this.#topic.lacksMetadata) throw new RequestError('COORDINATOR_NOT_AVAILABLE', 'this broker is starting');
-    // With a retriable code a producer would retry until its deadline, and then not report the reason.
-    if (!this.isAllowed) throw new RequestError('INVALID_REQUEST', `transactions need ${requiredLevel(6)}`);
     if (!isValidId(transactionalId)) throw new RequestError('INVALID_REQUEST', INVALID_ID);
     return await this.#topic.coordinatorOf(transactionalId);
   }
@@ -308,7 +290,7 @@ export class TransactionCoordinator {
 
   #shardOf(transactionalId: string): TransactionShard | ErrorCode {
     if (!isValidId(transactionalId)) return 'INVALID_REQUEST';
-    return this.#topic.topic !== undefined && this.isAllowed ? this.shards.of(transactionalId) : 'NOT_COORDINATOR';
+    return this.#topic.topic !== undefined ? this.shards.of(transactionalId) : 'NOT_COORDINATOR';
   }
 }
 

@@ -1,5 +1,4 @@
 import { BACKUP, BACKUP_ORDER_CONFIG, integerValue, UNDELETE_CONFIG } from '@moldau/settings';
-import { allowsBackups } from '../features.ts';
 import type { ClusterImage } from '../image/cluster-image.ts';
 import { isGroupsTopic } from '../topic-name.ts';
 import { clusterConfigValue, topicConfigValue } from './resolve.ts';
@@ -17,7 +16,7 @@ export interface BackupConfig {
 
 export function backupConfig(image: ClusterImage): BackupConfig {
   return {
-    isEnabled: allowsBackups(image.features) && clusterConfigValue(image, BACKUP) === 'true',
+    isEnabled: clusterConfigValue(image, BACKUP) === 'true',
     intervalMs: integerValue(clusterConfigValue(image, 'backup.interval.ms')),
     retentionMs: integerValue(clusterConfigValue(image, 'backup.retention.ms')),
   };
@@ -25,7 +24,7 @@ export function backupConfig(image: ClusterImage): BackupConfig {
 
 /** Returns the time for which a tiered topic can be brought back after its deletion. */
 export function topicUndeleteMs(image: ClusterImage, topic: string): number {
-  return allowsBackups(image.features) ? integerValue(topicConfigValue(image, topic, UNDELETE_CONFIG.name)) : 0;
+  return integerValue(topicConfigValue(image, topic, UNDELETE_CONFIG.name));
 }
 
 /** Returns an index of {@link BACKUP_PASSES}. Groups have a pass of their own, so no name can put one ahead of its data. */

@@ -1,6 +1,5 @@
-import { listValue, type NodeId, requiredLevel } from '@moldau/base';
+import { listValue, type NodeId } from '@moldau/base';
 import { AUTO_REPLICA_REBALANCE, CORDONED_LOG_DIRS, integerValue } from '@moldau/settings';
-import { allowsDiskMoves } from '../features.ts';
 import type { ClusterImage } from '../image/cluster-image.ts';
 import { brokerConfigValue, clusterConfigValue } from './resolve.ts';
 
@@ -29,16 +28,18 @@ export function isCordoned(image: ClusterImage, brokerId: NodeId): boolean {
   return cordonedPaths(image, brokerId).includes('*');
 }
 
-/** Returns why `cordoned.log.dirs` cannot have this value. Older versions would take a path for the whole broker. */
-export function cordonProblem(
-  image: ClusterImage,
-  { name, value = '' }: { readonly name: string; readonly value: string | undefined },
-): string | undefined {
+/** Returns why `cordoned.log.dirs` cannot have this value.  */
+export function cordonProblem({
+  name,
+  value = '',
+}: {
+  readonly name: string;
+  readonly value: string | undefined;
+}): string | undefined {
   const paths = name === CORDONED_LOG_DIRS ? listValue(value).filter((path) => path !== '*') : [];
   if (paths.some((path) => !/^(\/|[A-Za-z]:\\)/.test(path) || path.endsWith('/')))
     return `${name} takes "*", or absolute paths without a slash at the end.`;
-  if (paths.length === 0 || allowsDiskMoves(image.features)) return undefined;
-  return `A path in ${name} needs ${requiredLevel(14)}`;
+  return undefined;
 }
 
 /** Returns the data directories of the broker that must get no new replicas. `*` stands for all. */

@@ -1,13 +1,4 @@
-import { requiredLevel } from '@moldau/base';
-import {
-  AUTO_REPAIR,
-  integerValue,
-  KEEP_ZONES_CONFIG,
-  REPAIR_CONFIGS,
-  REPAIR_PAUSED_UNTIL,
-  REPAIR_RATE,
-} from '@moldau/settings';
-import { allowsSelfRepair } from '../features.ts';
+import { AUTO_REPAIR, integerValue, REPAIR_PAUSED_UNTIL, REPAIR_RATE } from '@moldau/settings';
 import type { ClusterImage } from '../image/cluster-image.ts';
 import { clusterConfigValue } from './resolve.ts';
 
@@ -27,20 +18,10 @@ export interface RepairConfig {
 export function repairConfig(image: ClusterImage): RepairConfig {
   const number = (name: string): number => integerValue(clusterConfigValue(image, name));
   return {
-    isEnabled: allowsSelfRepair(image.features) && clusterConfigValue(image, AUTO_REPAIR) === 'true',
+    isEnabled: clusterConfigValue(image, AUTO_REPAIR) === 'true',
     delayMs: number('auto.repair.delay.ms'),
     bytesPerSecond: number(REPAIR_RATE),
     pausedUntilMs: number(REPAIR_PAUSED_UNTIL),
     diskPercentMax: number('auto.repair.disk.max.percent'),
   };
-}
-
-/** Returns why a config of the repair cannot be set yet. An older controller would ignore it. */
-export function repairConfigProblem(
-  { features }: ClusterImage,
-  { name, value }: { readonly name: string; readonly value: string | undefined },
-): string | undefined {
-  if (value === undefined || allowsSelfRepair(features)) return undefined;
-  const isOfRepair = [...REPAIR_CONFIGS, KEEP_ZONES_CONFIG].some((each) => each.name === name);
-  return isOfRepair ? `${name} needs ${requiredLevel(18)}` : undefined;
 }

@@ -1,6 +1,5 @@
-import { present, requiredLevel, topicNameProblem } from '@moldau/base';
-import { GROUP_CONFIGS_OF_LEVEL_10, integerValue } from '@moldau/settings';
-import { allowsTuningConfigs } from '../features.ts';
+import { present, topicNameProblem } from '@moldau/base';
+import { integerValue } from '@moldau/settings';
 import { type ClusterImage, configResourceKey } from '../image/cluster-image.ts';
 import { clusterConfigValue, groupConfigValue, topicConfigValue } from './resolve.ts';
 
@@ -66,10 +65,13 @@ export function ownGroupTimes(
 }
 
 /** Returns why a group cannot get a value that has the type of its config; undefined when it can. */
-export function groupConfigProblem(
-  { features }: ClusterImage,
-  { name, value }: { readonly name: string; readonly value?: string | undefined },
-): string | undefined {
+export function groupConfigProblem({
+  name,
+  value,
+}: {
+  readonly name: string;
+  readonly value?: string | undefined;
+}): string | undefined {
   if (value === undefined) return undefined;
   const invalid = `${name}=${JSON.stringify(value)} is not valid.`;
   if (name === DEAD_LETTER_TOPIC && value !== '') {
@@ -78,9 +80,7 @@ export function groupConfigProblem(
   }
   const reset = name === OFFSET_RESET ? offsetResetOf(value) : 'latest';
   if (reset === undefined) return `${invalid} Give latest, earliest, or a duration as in by_duration:P1DT12H.`;
-  const isOfLevel10 = typeof reset === 'object' || GROUP_CONFIGS_OF_LEVEL_10.some((each) => each.name === name);
-  if (!isOfLevel10 || allowsTuningConfigs(features)) return undefined;
-  return `${name}=${value} needs ${requiredLevel(10)}`;
+  return undefined;
 }
 
 function offsetResetOf(value: string): ShareGroupConfig['offsetReset'] | undefined {

@@ -1,6 +1,5 @@
-import { listValue, type Offset, type PartitionId, requiredLevel } from '@moldau/base';
+import { listValue, type Offset, type PartitionId } from '@moldau/base';
 import { SKIPPED_RECORDS } from '@moldau/settings';
-import { allowsTuningConfigs } from '../features.ts';
 import type { ClusterImage } from '../image/cluster-image.ts';
 import { isInternalTopic } from '../topic-name.ts';
 import { clusterConfigValue } from './resolve.ts';
@@ -25,13 +24,15 @@ export function skippedRecordsValue({ topic, partition }: NamedPartition, offset
 }
 
 /** Returns why a change of {@link SKIPPED_RECORDS} is rejected; undefined if it is not, and for other configs. */
-export function skippedRecordsProblem(
-  { features }: ClusterImage,
-  { name, value }: { readonly name: string; readonly value: string | undefined },
-): string | undefined {
+export function skippedRecordsProblem({
+  name,
+  value,
+}: {
+  readonly name: string;
+  readonly value: string | undefined;
+}): string | undefined {
   if (name !== SKIPPED_RECORDS || value === undefined) return undefined;
   const items = listValue(value);
-  if (items.length > 0 && !allowsTuningConfigs(features)) return `${name} needs ${requiredLevel(10)}`;
   if (items.every((item) => isInternalTopic(ITEM.exec(item)?.[1] ?? ''))) return undefined;
   return `The value of ${name} is not valid. Give a list of topic:partition:offset, such as __consumer_offsets:3:1200. Only the topics of coordinators can be named.`;
 }

@@ -35,8 +35,7 @@ export function storeMismatch(image: ClusterImage): string | undefined {
   const [first] = image.brokers.values();
   if (first === undefined) return 'no broker has registered yet';
   for (const { brokerId, objectStore } of image.brokers.values()) {
-    if (objectStore === undefined)
-      return `broker ${brokerId} has no object store (it needs ${STORE_SETTINGS}; if it has them, it was started before metadata.version allowed tiering)`;
+    if (objectStore === undefined) return `broker ${brokerId} has no object store (it needs ${STORE_SETTINGS})`;
     if (objectStore.location !== first.objectStore?.location)
       return `broker ${first.brokerId} uses ${first.objectStore?.location}, but broker ${brokerId} uses ${objectStore.location}`;
   }

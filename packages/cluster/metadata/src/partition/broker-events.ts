@@ -7,7 +7,6 @@
 import { getOrCreate, type NodeId, topicPartitionKey } from '@moldau/base';
 import type { PartitionChangeRecord, ReplicaFault } from '@moldau/proto';
 import { topicDurability } from '../configs/topic-config.ts';
-import { allowsDiskMoves } from '../features.ts';
 import { type ClusterImage, isDemotedIn, type TopicImage } from '../image/cluster-image.ts';
 import {
   hasReplica,
@@ -121,7 +120,7 @@ export function mayHaveLostRecords(
   if (replica === undefined || topic === undefined) return false;
   const before = image.brokers.get(brokerId);
   // The metadata may name the directory from a time when the broker had only one.
-  const mayHaveMoved = allowsDiskMoves(image.features) && (before?.directories.length ?? 0) > 1;
+  const mayHaveMoved = (before?.directories.length ?? 0) > 1;
   const isKnownOnline = partition.isr.includes(brokerId) && before !== undefined;
   const verdict = verdictForReplica(
     mayHaveMoved && replica.directoryId !== OFFLINE_DIRECTORY ? { ...replica, directoryId: '' } : replica,

@@ -1,7 +1,6 @@
-import { listValue, requiredLevel } from '@moldau/base';
+import { listValue } from '@moldau/base';
 import { DRAINED_ZONES, PREFERRED_ZONES } from '@moldau/settings';
 import { clusterConfigValue, topicConfigValue } from '../configs/resolve.ts';
-import { allowsLeaderZones } from '../features.ts';
 import type { ClusterImage } from '../image/cluster-image.ts';
 import { zonesIn, zonesOf } from './in-sync-minimum.ts';
 import { type LeaderZones, type RankOf, ranksBy } from './leader-zones.ts';
@@ -40,7 +39,6 @@ export function leaderZonesProblem(
   { name, value }: { readonly name: string; readonly value: string | undefined },
 ): string | undefined {
   if (value === undefined || (name !== PREFERRED_ZONES && name !== DRAINED_ZONES)) return undefined;
-  if (!allowsLeaderZones(image.features)) return `${name} needs ${requiredLevel(18)}`;
   const zones = listValue(value);
   const twice = zones.find((zone, index) => zones.indexOf(zone) < index);
   if (twice !== undefined) return `${name} names the zone ${twice} twice. Name it once.`;

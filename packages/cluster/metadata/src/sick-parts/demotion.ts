@@ -1,7 +1,6 @@
-import { type NodeId, requiredLevel } from '@moldau/base';
+import type { NodeId } from '@moldau/base';
 import { integerValue, STALL_TIME } from '@moldau/settings';
 import { clusterConfigValue } from '../configs/resolve.ts';
-import { allowsDemotions } from '../features.ts';
 import type { ClusterImage } from '../image/cluster-image.ts';
 
 /** The longest interval between the heartbeats of a broker. */
@@ -29,12 +28,14 @@ export function stallTimeMsMax(image: ClusterImage): number {
 }
 
 /** Returns why `broker.stall.time.max.ms` cannot have this value. */
-export function stallTimeProblem(
-  features: ReadonlyMap<string, number>,
-  { name, value }: { readonly name: string; readonly value: string | undefined },
-): string | undefined {
+export function stallTimeProblem({
+  name,
+  value,
+}: {
+  readonly name: string;
+  readonly value: string | undefined;
+}): string | undefined {
   if (name !== STALL_TIME || value === undefined) return undefined;
-  if (!allowsDemotions(features)) return `${name} needs ${requiredLevel(18)}`;
   const ms = integerValue(value);
   return ms === 0 || ms >= STALL_TIME_MS_MIN ? undefined : `${name} must be 0, or at least ${STALL_TIME_MS_MIN}.`;
 }

@@ -98,7 +98,7 @@ export class GroupLag {
 
   /**
    * Asks a partition leader to count the records after each of these offsets. The result may cover only the first few
-   * offsets. It is empty if the leader has an older version or does not answer.
+   * offsets. It is empty if the leader does not answer.
    */
   async backlogs(leader: NodeId, positions: readonly LagPosition[]): Promise<readonly Backlog[]> {
     const { clock } = this.#ports;

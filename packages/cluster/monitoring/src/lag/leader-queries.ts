@@ -1,11 +1,9 @@
-import { type Clock, NO_ERROR, type Offset, type RpcChannel, RpcError } from '@moldau/base';
+import { type Clock, type Offset, type RpcChannel, RpcError } from '@moldau/base';
 import { LAG_ITEMS_MAX } from '@moldau/coordinators';
-import { ApiService, type Backlog, type LagPartition, type LagPosition, LagService } from '@moldau/proto';
+import { type Backlog, type LagPartition, type LagPosition, LagService } from '@moldau/proto';
 
 /** Timeout of one request: the time for which a silent leader delays a scrape. */
 const CALL_TIMEOUT_MS = 1_000;
-/** The timestamp with which ListOffsets asks for the high watermark. */
-const LATEST = -1;
 
 /** The offsets of a partition at its leader. Each is -1 if it is unknown. */
 interface LogBounds {
@@ -37,30 +35,12 @@ export class LeaderQueries {
 
   bounds(all: readonly LagPartition[]): Promise<readonly LogBounds[]> {
     return this.#inParts(all, async (partitions, options) => {
-      try {
-        const found = await this.#channel.call(LagService.listHighWatermarks, { partitions }, options);
-        return found.offsets.map((end, at) => ({
-          start: found.starts[at] ?? -1,
-          expiringEnd: found.expiringEnds[at] ?? -1,
-          thinnedEnd: found.thinnedEnds[at],
-          end,
-        }));
-      } catch (error) {
-        if (!(error instanceof RpcError && error.code === 'unimplemented')) throw error;
-      }
-      // Fall back to ListOffsets for a broker of an older version. Without TLS between nodes, that broker applies its
-      // ACLs as it does for clients.
-      const items = partitions.map(({ topicId, partition }) => ({
-        topicId,
-        partition,
-        leaderEpoch: -1,
-        timestamp: LATEST,
-      }));
-      const { results } = await this.#channel.call(ApiService.listOffsets, { items, readCommitted: false }, options);
-      return results.map(({ errorCode, offset }) => ({
-        start: -1,
-        expiringEnd: -1,
-        end: errorCode === NO_ERROR ? offset : -1,
+      const found = await this.#channel.call(LagService.listHighWatermarks, { partitions }, options);
+      return found.offsets.map((end, at) => ({
+        start: found.starts[at] ?? -1,
+        expiringEnd: found.expiringEnds[at] ?? -1,
+        thinnedEnd: found.thinnedEnds[at],
+        end,
       }));
     });
   }

@@ -79,7 +79,7 @@ export class BrokerProblems {
         const problems = broker.isCurrent() ? [] : await this.#whyNotCurrent(subject);
         if (problems.length > 0) {
           const unchecked = [{ part: 'everything else', reason: `broker ${broker.nodeId} has no current metadata` }];
-          // Clients take a response that has checked nothing for that of an older broker.
+          // Clients of 0.3.0 take a response that has checked nothing for that of an older broker.
           return DescribeProblemsResponse.create({ problems, unchecked, checked: [{ kind: 'group', count: 0 }] });
         }
         broker.checkCurrent();
@@ -154,7 +154,7 @@ export class BrokerProblems {
     for (const told of [...controllers.problems, ...(silence === undefined ? [] : demotions)])
       if (told.kind === 'repair-held' || !all.some(({ summary }) => summary === told.summary)) all.push(told);
     const selected = selectProblems({ problems: all, reports }, subject, about);
-    if (silence !== undefined && !silence.isOld) {
+    if (silence !== undefined) {
       // Show this problem to every caller, whatever the ACLs say, because without a controller all other results may be
       // out of date.
       const cause = `controller ${silence.nodeId} was active, and ${silence.reason}`;
@@ -290,7 +290,7 @@ export class BrokerProblems {
   }
 }
 
-function uncheckedNode({ nodeId, isController, isOld, reason }: Silence): UncheckedPart {
+function uncheckedNode({ nodeId, isController, reason }: Silence): UncheckedPart {
   const part = isController ? `the load of controller ${nodeId}` : `the groups and disks of broker ${nodeId}`;
-  return { part, reason: isOld ? 'it has an older version' : reason };
+  return { part, reason };
 }

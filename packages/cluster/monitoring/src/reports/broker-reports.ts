@@ -156,8 +156,7 @@ export class BrokerReports implements ReportsView {
   }
 
   /**
-   * Calls another broker. Returns undefined for this broker itself, and for one that is fenced, does not answer, or has
-   * an older version.
+   * Calls another broker. Returns undefined for this broker itself, and for one that is fenced or does not answer.
    */
   async #ask<T>(peerId: NodeId, call: (channel: RpcChannel) => Promise<T>): Promise<T | undefined> {
     const channel = this.#channels.to(peerId);

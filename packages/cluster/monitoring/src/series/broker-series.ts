@@ -295,7 +295,7 @@ export class BrokerSeries implements SeriesView {
       return undefined;
     } catch (error) {
       if (!(error instanceof RpcError || error instanceof RequestError)) throw error;
-      return error.code === 'unimplemented' ? 'its version keeps no series' : `it does not answer (${error.code})`;
+      return `it does not answer (${error.code})`;
     }
   }
 }

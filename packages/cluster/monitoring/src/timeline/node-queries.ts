@@ -26,8 +26,6 @@ type QueryPorts = Pick<Ports, 'rpc' | 'clock' | 'logger' | 'stopProcess'>;
 
 /** Why a node has not answered. */
 export interface Silence extends SilentNode {
-  /** Whether the node runs, but in a version without a timeline. */
-  readonly isOld: boolean;
   /** Whether the call has waited for its whole timeout. */
   readonly hasTimedOut?: boolean;
 }
@@ -196,7 +194,7 @@ export class NodeQueries {
       .sort((left, right) => left - right)
       .map(async (nodeId) => {
         const channel = this.#channels.to(nodeId);
-        if (channel === undefined) return { nodeId, isController: false, reason: 'it is fenced', isOld: false };
+        if (channel === undefined) return { nodeId, isController: false, reason: 'it is fenced' };
         return await silenceOf({ nodeId, isController: false }, this.#read(channel, nodeId));
       });
     const silences = await Promise.all([this.#askController((channel) => this.#read(channel, -1)), ...ofBrokers]);
@@ -219,7 +217,7 @@ export class NodeQueries {
   async #askController(ask: (channel: RpcChannel) => Promise<void>): Promise<Silence | undefined> {
     const { active } = this.#link;
     if (active === undefined || this.#isClosed)
-      return { nodeId: -1, isController: true, reason: 'no active controller is known', isOld: false };
+      return { nodeId: -1, isController: true, reason: 'no active controller is known' };
     return await silenceOf(
       { nodeId: active.nodeId, isController: true },
       ask(this.#link.channel(active.address, 'timeline')),
@@ -233,12 +231,10 @@ async function silenceOf(node: Omit<SilentNode, 'reason'>, asking: Promise<void>
     return undefined;
   } catch (error) {
     if (!(error instanceof RpcError || error instanceof RequestError)) throw error;
-    const isOld = error.code === 'unimplemented';
     return {
       ...node,
-      isOld,
       hasTimedOut: error.code === 'deadline',
-      reason: isOld ? 'its version records no events' : `it does not answer (${error.code})`,
+      reason: `it does not answer (${error.code})`,
     };
   }
 }

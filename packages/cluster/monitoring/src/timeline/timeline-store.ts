@@ -1,6 +1,6 @@
 /**
  * A broker's copy of the timeline on disk, beside its applied metadata. Nothing is synced, and an entry that is lost or
- * damaged comes back from the other nodes. Older versions neither read nor delete these keys.
+ * damaged comes back from the other nodes.
  *
  *     ~timeline/dropped     EventCopies without events
  *     ~timeline/event/ID    EventCopies with one event

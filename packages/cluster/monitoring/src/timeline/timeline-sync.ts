@@ -20,8 +20,6 @@ const WRITE_TIMEOUT_MS = 2_000;
 /** Pause after each call to the controller and each write to disk, so that the next one carries several events. */
 const GATHER_MS = 50;
 const RETRY_MS = 250;
-/** Pause between calls to a controller whose version has no timeline. */
-const OLD_VERSION_RETRY_MS = 5_000;
 /** Time for which a stopping broker tries to send its last events. */
 const LAST_WRITE_MS_MAX = 300;
 
@@ -183,7 +181,7 @@ export class TimelineSync {
     } catch (error) {
       if (!(error instanceof RpcError || error instanceof RequestError)) throw error;
       this.#logger.debug('timeline could not be exchanged with the active controller', { err: error });
-      return error.code === 'unimplemented' ? OLD_VERSION_RETRY_MS : RETRY_MS;
+      return RETRY_MS;
     }
   }
 

@@ -1,6 +1,6 @@
 import { type MetricSample, present, pureChecksum, unaryHandler, utf8Encode } from '@moldau/base';
 import { GroupWorld } from '@moldau/broker/test-support';
-import { ApiService, CoordinationService, LagService, ListOffsetsResult } from '@moldau/proto';
+import { ApiService, CoordinationService, LagService } from '@moldau/proto';
 import { BatchBuilder } from '@moldau/records';
 import { expect, test } from 'vitest';
 import { LeaderQueries } from '../../src/lag/leader-queries.ts';
@@ -188,15 +188,13 @@ test('lag: the record of a stopped group is read from the disk only every five m
   expect(await withSlowDisk()).toEqual({});
 });
 
-test('lag: a leader of an older version gives its high watermarks, in parts, and no times', async () => {
-  const world = await LagWorld.create('lag older');
+test('lag: a leader is asked for its high watermarks in parts', async () => {
+  const world = await LagWorld.create('lag parts');
   const sizes: number[] = [];
-  const handler = unaryHandler(ApiService.listOffsets, ({ items }) => {
-    sizes.push(items.length);
-    const results = items.map(({ partition }) =>
-      ListOffsetsResult.create({ offset: partition, errorCode: partition === 1 ? 6 : 0 }),
-    );
-    return Promise.resolve({ results });
+  const handler = unaryHandler(LagService.listHighWatermarks, ({ partitions }) => {
+    sizes.push(partitions.length);
+    const offsets = partitions.map(({ partition }) => (partition === 1 ? -1 : partition));
+    return Promise.resolve({ offsets, starts: [], expiringEnds: [], thinnedEnds: [] });
   });
   const { rpc, clock } = world.client;
   await world.settle(rpc.listen({ address: 'client:1', listener: 'grpc', handlers: [handler] }));
@@ -204,7 +202,6 @@ test('lag: a leader of an older version gives its high watermarks, in parts, and
   const positions = Array.from({ length: 1_001 }, (_, partition) => ({ topicId: 'id', partition, offset: 0 }));
   const ends = (await world.settle(queries.bounds(positions))).map(({ end }) => end);
   expect([sizes, ends.slice(0, 3), ends.at(-1)]).toEqual([[1_000, 1], [0, -1, 2], 1_000]);
-  expect(await world.settle(queries.recordTimes(positions))).toEqual([]);
 });
 
 test('lag: a leader knows nothing of partitions that it does not lead, and rejects too many at once', async () => {

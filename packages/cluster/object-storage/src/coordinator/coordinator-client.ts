@@ -119,18 +119,11 @@ export class StorageCoordinatorClient {
   }
 
   /**
-   * Reports damaged ranges to the storage coordinator, and returns the ranges that leaders should check. Returns
-   * undefined if the coordinator runs an older version that has no scrub.
+   * Reports damaged ranges to the storage coordinator, and returns the ranges that leaders should check.
    */
-  async exchangeSuspects(found: readonly TierSuspect[]): Promise<SuspectsResponse | undefined> {
+  exchangeSuspects(found: readonly TierSuspect[]): Promise<SuspectsResponse> {
     const request = { metadataOffset: this.#topic.image.offset, found };
-    try {
-      return await this.call(TierScrubService.exchangeSuspects, request, CALL_TIMEOUT_MS);
-    } catch (error) {
-      const cause = error instanceof RequestError ? error.cause : undefined;
-      if (cause instanceof RpcError && cause.code === 'unimplemented') return undefined;
-      throw error;
-    }
+    return this.call(TierScrubService.exchangeSuspects, request, CALL_TIMEOUT_MS);
   }
 
   /**

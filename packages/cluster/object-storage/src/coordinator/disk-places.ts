@@ -7,7 +7,7 @@
  * one, because their new places are recorded while another broker is still in its old one.
  */
 import { bytesEqual, DiskError, type NodeId, type Ports, parseAddress, RpcError, utf8Encode } from '@moldau/base';
-import { type ClusterImage, clusterConfigValue, noticesCopiedDisks } from '@moldau/metadata';
+import { type ClusterImage, clusterConfigValue } from '@moldau/metadata';
 import { CoordinationService, type DiskPlace, type PlacesEntry, type Registration } from '@moldau/proto';
 import { CLAIM_CONFIG } from '@moldau/settings';
 import { ForeignFolder } from '../formats/cluster-manifests.ts';
@@ -59,7 +59,7 @@ export class DiskPlaces {
    * @throws CopiedDisks, RequestError, ObjectStoreError
    */
   async check(): Promise<void> {
-    if (this.#isOriginal || !noticesCopiedDisks(this.#image.features)) return;
+    if (this.#isOriginal) return;
     const known = this.#entry;
     if (known === undefined || !(await this.#coordinator.context.ownPlaces()).some((place) => isKnown(place, known)))
       await this.#survey();
@@ -68,8 +68,8 @@ export class DiskPlaces {
 
   /** Records again where the data directories are, whenever the brokers' registrations change. */
   runDue(): void {
-    const { features, brokers } = this.#image;
-    const isChecked = this.#coordinator.savedEntries !== undefined && noticesCopiedDisks(features);
+    const { brokers } = this.#image;
+    const isChecked = this.#coordinator.savedEntries !== undefined;
     if (isChecked && (brokers !== this.#surveyed || this.#entry === undefined))
       this.#refreshing.run(() => this.#survey(), REFRESH.msMin);
   }

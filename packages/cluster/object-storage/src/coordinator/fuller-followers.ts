@@ -16,7 +16,7 @@ interface Channels {
 }
 
 /** A leader's answer, by tier id and partition. */
-type Starts = ReadonlyMap<string, LeaderStart> | 'older-release';
+type Starts = ReadonlyMap<string, LeaderStart>;
 
 /**
  * Returns, by name, why topics must not give up their copy in the bucket.
@@ -49,8 +49,6 @@ function refusalOf(topic: TopicImage, state: PartitionState, starts: Starts | un
   const { partition, leader, leaderEpoch, isRecoveringFromBucket } = state;
   const name = `${topic.name}/${partition}`;
   if (leader === NO_LEADER) return `${name} has no leader, ${RISK}. Start its brokers, or use the option force.`;
-  if (starts === 'older-release')
-    return `broker ${leader} runs an older release that cannot compare the replicas of ${name}, ${RISK}. Upgrade it, or use the option force.`;
   const start = starts?.get(`${topic.tierId}/${partition}`);
   if (start === undefined || start.leaderEpoch < leaderEpoch) throw untold(`the leader of ${name} is not ready`);
   const { fuller, shorter, startOffset, isKnown } = start;
@@ -79,7 +77,6 @@ async function startsOn(channels: Channels, brokerId: NodeId, tierIds: readonly 
     return new Map(starts.map((each) => [`${each.tierId}/${each.partition}`, each]));
   } catch (cause) {
     if (!(cause instanceof RpcError)) throw cause;
-    if (cause.code === 'unimplemented') return 'older-release';
     throw untold(`broker ${brokerId} does not answer`, { cause });
   }
 }

@@ -13,11 +13,6 @@ interface WriteTerms {
   readonly folder: string;
   readonly generation: number;
   readonly secretId: number;
-  /**
-   * Whether `metadata.version` is high enough to write second copies of restore points, and of the roots and pages of
-   * partitions' trees.
-   */
-  readonly hasCopies: boolean;
 }
 
 interface Blob {
@@ -72,10 +67,6 @@ export class BlobWriter {
     return this.#failure !== undefined;
   }
 
-  get hasCopies(): boolean {
-    return this.#terms.hasCopies;
-  }
-
   /** Adds the blob to a pack, which is an object that it shares with other blobs. */
   packed(kind: BlobKind, plain: Uint8Array, { isSole = false }: BlobOptions = {}): Promise<Pointer> {
     return this.#add(this.#pack, { kind, plain, isSole });
@@ -89,11 +80,10 @@ export class BlobWriter {
   }
 
   /**
-   * Writes a blob that points to other blobs. If second copies are allowed, it also writes a copy into another object.
+   * Writes a blob that points to other blobs. It also writes a copy into another object.
    */
   async twice(kind: BlobKind, plain: Uint8Array, place: 'packed' | 'alone'): Promise<Pointer> {
     const at = await this[place](kind, plain);
-    if (!this.hasCopies) return at;
     const copy =
       place === 'alone' ? this.alone(kind, plain) : this.#add(this.#packOfCopies, { kind, plain, isSole: false });
     return { ...at, copy: await copy };

@@ -39,17 +39,12 @@ export interface Review {
 export async function review(
   coordinator: ActiveCoordinator,
   reads: ScrubReads,
-  { suspects, wantsCopies }: { readonly suspects: readonly TierSuspect[]; readonly wantsCopies: boolean },
+  suspects: readonly TierSuspect[],
 ): Promise<Review> {
   using probe = reads.newProbe();
   const ofManifests = new Map<TierSuspect, DamagedRange | undefined>();
   for (const suspect of suspects) {
-    const found = await lookAt(
-      probe,
-      coordinator.state.manifests.get(manifestName(suspect))?.manifest,
-      suspect,
-      wantsCopies,
-    );
+    const found = await lookAt(probe, coordinator.state.manifests.get(manifestName(suspect))?.manifest, suspect);
     if (found !== undefined) ofManifests.set(suspect, found.loss);
     await reads.pace();
   }
@@ -89,7 +84,7 @@ export async function lossesIn(
   for (const suspect of suspects) {
     if (losses.size === DAMAGED_TOPICS_MAX) break;
     if ([...losses.keys()].some(({ tierId }) => tierId === suspect.tierId)) continue;
-    const { loss } = (await lookAt(probe, manifests.get(manifestName(suspect)), suspect, false)) ?? {};
+    const { loss } = (await lookAt(probe, manifests.get(manifestName(suspect)), suspect)) ?? {};
     if (loss !== undefined) losses.set(suspect, loss);
     await pace?.();
   }
@@ -115,13 +110,12 @@ async function lookAt(
   probe: Probe,
   manifest: PartitionManifest | undefined,
   { base, end }: TierSuspect,
-  wantsCopies: boolean,
 ): Promise<{ readonly loss: DamagedRange | undefined } | undefined> {
   if (manifest === undefined) return undefined;
   // One offset is enough, because the whole extent or page that contains it is checked.
   const range = firstOf({ base: Math.max(base, manifest.start), end });
   let isWeak = false;
-  for await (const { loss, suspect } of inspect(probe, manifest, { range, wantsCopies })) {
+  for await (const { loss, suspect } of inspect(probe, manifest, { range, wantsCopies: true })) {
     if (loss !== undefined) return { loss };
     isWeak ||= suspect !== undefined;
   }

@@ -15,8 +15,6 @@ import type { ScrubReads } from './scrub-reads.ts';
 type Manifests = ReadonlyMap<string, Pick<ManifestItem, 'tierId' | 'partition' | 'manifest'>>;
 
 interface StepTask {
-  /** Whether a page of a partition's tree without a second copy counts as needing repair. */
-  readonly wantsCopies: boolean;
   readonly goesOn: () => boolean;
   readonly onSuspect: (suspect: TierSuspect) => void;
   readonly onUnreadablePoint: () => void;
@@ -63,8 +61,7 @@ export async function scrubStep(
       // have deleted the objects of the earlier manifest.
       const manifest: PartitionManifest | undefined = manifests.get(manifestName(key))?.manifest;
       const range = { base: byKey(key, first) === 0 ? first.offset : 0, end: Infinity };
-      const rules =
-        point === undefined ? { wantsCopies: task.wantsCopies } : { except: newer?.get(manifestName(key))?.manifest };
+      const rules = point === undefined ? { wantsCopies: true } : { except: newer?.get(manifestName(key))?.manifest };
       for await (const { next, suspect } of manifest === undefined
         ? []
         : inspect(probe, manifest, { range, ...rules })) {

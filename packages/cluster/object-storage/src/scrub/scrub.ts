@@ -1,5 +1,5 @@
 import { counter, exponentialBackoffMs, gauge, type MetricSample } from '@moldau/base';
-import { allowsSecondCopies, type ClusterImage } from '@moldau/metadata';
+import type { ClusterImage } from '@moldau/metadata';
 import {
   type ClusterProblem,
   type ManifestItem,
@@ -106,7 +106,7 @@ export class Scrub implements CoordinatorTask {
     const current = [...this.#suspects].filter(
       ([name, each]) => this.#unreviewed.has(name) || this.#review?.ofManifests.get(each),
     );
-    if (this.#reads === undefined || current.length === 0 || !this.#hasLevel) return [];
+    if (this.#reads === undefined || current.length === 0) return [];
     if (current.length > NEW_POINT_SUSPECTS_MAX)
       this.#reviewMs = Math.min(this.#reviewMs, this.#nowMs + this.#tuning.roundMs);
     const suspects = current.slice(0, NEW_POINT_SUSPECTS_MAX).map(([, each]) => each);
@@ -167,10 +167,6 @@ export class Scrub implements CoordinatorTask {
     return this.#coordinator.context.clock.nowMs();
   }
 
-  get #hasLevel(): boolean {
-    return allowsSecondCopies(this.#coordinator.context.metadata.image().features);
-  }
-
   /**
    * The progress of the scrub, which continues where the previous coordinator stopped. It is read on first use, because
    * `__tier_state` is loaded only after the constructor has run.
@@ -201,7 +197,6 @@ export class Scrub implements CoordinatorTask {
     const endMs = this.#nowMs + this.#tuning.roundMs;
     let [hasFound, last]: [boolean, TierSuspect | undefined] = [false, undefined];
     const cursor = await scrubStep(this.#coordinator, reads, from ?? ScrubCursor.create({}), {
-      wantsCopies: this.#hasLevel,
       goesOn: () => this.#nowMs < Math.min(endMs, this.#reviewMs),
       onSuspect: (suspect) => {
         const isNext = last !== undefined && manifestName(last) === manifestName(suspect) && last.end === suspect.base;
@@ -226,10 +221,7 @@ export class Scrub implements CoordinatorTask {
     const { context } = this.#coordinator;
     const { roundMs } = this.#tuning;
     const [looked, unreviewed] = [new Map(this.#suspects), new Set(this.#unreviewed)];
-    const found = await review(this.#coordinator, reads, {
-      suspects: [...looked.values()],
-      wantsCopies: this.#hasLevel,
-    });
+    const found = await review(this.#coordinator, reads, [...looked.values()]);
     for (const name of unreviewed) this.#unreviewed.delete(name);
     for (const [name, suspect] of looked)
       if (!found.confirmed.has(suspect) && this.#suspects.get(name) === suspect) this.#suspects.delete(name);
@@ -247,11 +239,9 @@ export class Scrub implements CoordinatorTask {
   }
 
   /**
-   * Stores these changes of the storage coordinator's state, and the scrub's progress. Below level 17 of
-   * `metadata.version` nothing is stored, and the next storage coordinator starts the scrub from the beginning.
+   * Stores these changes of the storage coordinator's state, and the scrub's progress.
    */
   async #store(changes: readonly StateChange[]): Promise<void> {
-    if (!this.#hasLevel) return;
     const entry = { ...this.#progress, suspects: [...this.#suspects.values()] };
     await this.#coordinator.store([...changes, entryChange(SCRUB_ENTRIES, '', entry)]);
   }

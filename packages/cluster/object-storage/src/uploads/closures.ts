@@ -70,14 +70,10 @@ export class Closures {
       await this.#parts.controllers.changeMetadata(ControllerService.renewLeaders, { partitions });
     } catch (err) {
       if (!(err instanceof RequestError)) throw err;
-      // Reopen the partitions at once. A controller of an older version cannot refuse a late deletion of the topic, so
-      // a new leader epoch would not help.
-      if (err.code === 'UNSUPPORTED_VERSION') this.cancel(closed, closure.id);
-      else
-        this.#ports.logger.warn(
-          'partitions reject new records until a controller has decided whether their topic is deleted',
-          { err },
-        );
+      this.#ports.logger.warn(
+        'partitions reject new records until a controller has decided whether their topic is deleted',
+        { err },
+      );
     }
     this.#renewAfter(RETRY_MS, closed, closure);
   }

@@ -19,7 +19,6 @@ export class ManifestCommits {
   readonly #coordinator: StorageCoordinatorClient;
   readonly #all: () => readonly LedManifest[];
   readonly #changed: (led: LedManifest) => void;
-  readonly #keepsLogState: () => boolean;
   readonly #queue = new Semaphore(1);
   readonly #saves = new Semaphore(1);
   readonly #doubted = new Set<LedManifest>();
@@ -29,12 +28,11 @@ export class ManifestCommits {
 
   constructor(
     coordinator: StorageCoordinatorClient,
-    owner: { all: () => readonly LedManifest[]; changed: (led: LedManifest) => void; keepsLogState: () => boolean },
+    owner: { all: () => readonly LedManifest[]; changed: (led: LedManifest) => void },
   ) {
     this.#coordinator = coordinator;
     this.#all = owner.all;
     this.#changed = owner.changed;
-    this.#keepsLogState = owner.keepsLogState;
   }
 
   /**
@@ -123,11 +121,8 @@ export class ManifestCommits {
 
   #commit(items: readonly { led: LedManifest; manifest: PartitionManifest }[], generation?: number): Promise<void> {
     const leds = items.map(({ led }) => led);
-    const unstored = this.#keepsLogState() ? {} : { purgeOffset: 0 };
     return this.#call(leds, 'committed', () =>
-      this.#coordinator.commit(
-        items.map(({ led, manifest }) => ({ key: led.key, manifest: { ...manifest, ...unstored }, generation })),
-      ),
+      this.#coordinator.commit(items.map(({ led, manifest }) => ({ key: led.key, manifest, generation }))),
     );
   }
 

@@ -106,7 +106,7 @@ export class Repairs {
       const found = [...this.#unreported];
       const response = await coordinator.exchangeSuspects(found);
       this.#unreported = this.#unreported.slice(found.length);
-      if (response !== undefined) this.#take(leds, response);
+      this.#take(leds, response);
       if (unsaved.length > 0) await coordinator.save();
       // Count the repairs as saved only if no further repair was committed meanwhile. The saved cluster manifest may
       // lack such a repair.
@@ -134,8 +134,7 @@ export class Repairs {
       const ranges = byName.get(`${led.key.tierId}/${led.key.partition}`) ?? [];
       if ((ranges.length === 0 && led.unrepaired.length === 0) || this.#attemptsOf(led).reviewId === reviewId) continue;
       this.#attemptsOf(led).reviewId = reviewId;
-      // Report the damage again. Below level 17 of `metadata.version`, a new storage coordinator does not know what was
-      // reported to the previous one.
+      // Report the damage again: the previous storage coordinator may have ended before it stored the report.
       if (ranges.length === 0) this.#report(led, led.unrepaired);
       // Check known damage again too, since an object may have been put back.
       led.suspect([...ranges, ...led.unrepaired.map((each) => firstIn(led.manifest, each))]);

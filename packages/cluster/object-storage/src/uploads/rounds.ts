@@ -82,7 +82,7 @@ export async function uploadRound(
       const { queueGroups, isCompacted } = led.partition.config;
       return upload(new RemoteLog(cache, led.manifest), {
         ...task,
-        state: context.keepsLogState() ? { log: led.partition.log, ledMs: led.ledMs(ports.clock.nowMs()) } : undefined,
+        state: { log: led.partition.log, ledMs: led.ledMs(ports.clock.nowMs()) },
         dropsDuplicates: queueGroups.length > 0 && !isCompacted,
         onDamage: (damage) => noteDamage(context, led, damage),
       });
@@ -144,7 +144,7 @@ export async function newWriter(context: TieringContext): Promise<BlobWriter> {
   const { ports, bucket, commits, coordinator, limits } = context;
   const answers = await commits.refresh();
   await coordinator.prove(answers);
-  return new BlobWriter(ports, bucket, { ...answers, hasCopies: context.hasCopies() }, limits);
+  return new BlobWriter(ports, bucket, answers, limits);
 }
 
 /**

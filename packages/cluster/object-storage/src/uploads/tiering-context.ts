@@ -25,10 +25,6 @@ export interface TieringContext {
    * is being made may need the records.
    */
   readonly freeze: Hold;
-  /** Whether `metadata.version` is high enough to write second copies of the roots and pages of partitions' trees. */
-  readonly hasCopies: () => boolean;
-  /** Whether `metadata.version` is high enough to store producers, purge offsets and `ledMs` in the bucket. */
-  readonly keepsLogState: () => boolean;
   /** Whether `metadata.version` allows a loss offset in a partition manifest. */
   readonly storesLossOffset: () => boolean;
   /**

@@ -147,7 +147,7 @@ export class CoordinatorWorld extends BrokerWorld {
     const opened = await this.openManifest(key);
     const secrets = ['first', 'second'].map((text) => storageSecret(this.client.crypto, text));
     const bucket = new Bucket(this.client, { store: this.bucket.connect(this.client.timers, 'test'), secrets });
-    const writer = new BlobWriter(this.client, bucket, { ...opened, hasCopies: false }, TIER_LIMITS_DEFAULT);
+    const writer = new BlobWriter(this.client, bucket, opened, TIER_LIMITS_DEFAULT);
     const root = await writer.packed('root', TierRoot.encode(TierRoot.create({})));
     await this.settle(writer.finish());
     return { key, manifest: { ...manifestOf(opened), root, end, stableEnd: end }, generation: root.generation };

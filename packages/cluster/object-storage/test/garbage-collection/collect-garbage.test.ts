@@ -41,12 +41,7 @@ function setUp(seed = 1) {
   const access = { folder: 'own', bucket: new Bucket(ports, { store: port, secrets: [secret] }) };
   const settle = <T>(promise: Promise<T>) => scheduler.settle(promise, { eventsMax: 1_000_000 });
   const write = async <T>(work: (out: BlobWriter) => Promise<T>, terms = { folder: 'own', generation: 1 }) => {
-    const out = new BlobWriter(
-      ports,
-      access.bucket,
-      { ...terms, secretId: secret.id, hasCopies: false },
-      TIER_LIMITS_DEFAULT,
-    );
+    const out = new BlobWriter(ports, access.bucket, { ...terms, secretId: secret.id }, TIER_LIMITS_DEFAULT);
     const written = await settle(work(out));
     await settle(out.finish());
     return written;
@@ -201,9 +196,9 @@ test('garbage collection: a point keeps what the manifest has passed, also withi
   const manifests = [ManifestItem.create({ manifest: { ...NEW_MANIFEST, root, start: 1, end: 4 } })];
   const parts = await write((out) => writePoint(out, PointPart.create({ manifests })));
   const before = [...store.objects.keys()];
-  const heal = store.inject({ kind: 'missing', keyPart: parts[0]?.id ?? '' });
+  const heals = [parts[0], parts[0]?.copy].map((at) => store.inject({ kind: 'missing', keyPart: at?.id ?? '' }));
   await expect(collectGarbageBy([root], 3, [pointEntry('p', parts)])).rejects.toThrow('in the restore point p');
-  heal();
+  for (const heal of heals) heal();
   await collectGarbageBy([root], 3, [pointEntry('p', parts)]);
   expect(before.filter((key) => !store.objects.has(key))).toEqual(extents.slice(0, 1).map(objectKey));
 });

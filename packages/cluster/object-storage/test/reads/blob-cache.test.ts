@@ -14,7 +14,6 @@ async function packs(world: TreeWorld, { rounds = 30, partitions = 30, bytes = 1
     folder: 'f',
     generation: 1,
     secretId: storageSecret(world.ports.crypto, 'secret').id,
-    hasCopies: false,
   };
   const out = new BlobWriter(world.ports, world.bucket, terms, world.cache.limits);
   const extents = Array.from({ length: partitions }, (): Pointer[] => []);

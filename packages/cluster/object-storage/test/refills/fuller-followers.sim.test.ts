@@ -1,8 +1,7 @@
-import { errorNumber, RpcError } from '@moldau/base';
+import { errorNumber } from '@moldau/base';
 import { topicByName } from '@moldau/metadata';
 import { AlterConfigsRequest, ApiService, ConfigChange, ControllerService } from '@moldau/proto';
 import { expect, test } from 'vitest';
-import { fullerFollowerDenials } from '../../src/coordinator/fuller-followers.ts';
 import { ForkWorld } from '../backups/forks/fork-world.ts';
 import { EVICTING, numbered } from '../support/tiered-world.ts';
 
@@ -94,13 +93,6 @@ test.each(CHANGES)('fuller followers: %s needs force during a recovery from the 
   await world.beginAdoption();
   await expect(change(world)).rejects.toThrow('t/0 is recovering from the bucket');
   await change(world, true);
-});
-
-test('fuller followers: a leader of a release that cannot compare the replicas is a reason to refuse', async () => {
-  const world = await evictedWorld('older release');
-  const call = () => Promise.reject(new RpcError({ code: 'unimplemented', message: 'no such method' }));
-  const denials = await fullerFollowerDenials({ to: () => ({ call }) }, [...world.controller.image.topics.values()]);
-  expect(denials.get('t')).toEqual({ code: 'POLICY_VIOLATION', message: expect.stringContaining('older release') });
 });
 
 test.each(CHANGES)('fuller followers: %s with force gives up their records', async (name, change) => {

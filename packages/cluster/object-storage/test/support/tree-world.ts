@@ -89,6 +89,7 @@ export class TreeWorld {
   manifest: PartitionManifest = emptyAt(NEW_MANIFEST, 0);
   config: RemoteConfig = { retentionMs: -1, retentionBytes: -1, compaction: undefined };
   nowMs: number;
+  /** False: roots and pages are written as they were below level 17, each in one place. */
   hasCopies = true;
   readonly #sequences = new Map<number, number>();
   #compaction: RemoteCompaction | undefined;
@@ -248,12 +249,16 @@ export class TreeWorld {
       folder: 'store',
       generation: 1,
       secretId: storageSecret(this.ports.crypto, 'secret').id,
-      hasCopies: this.hasCopies,
     };
     const out = new BlobWriter(this.ports, this.bucket, terms, this.cache.limits);
+    if (!this.hasCopies) out.twice = (kind, plain, place) => out[place](kind, plain);
     const manifest = await change(out);
     await out.finish();
-    this.manifest = manifest;
+    const { root } = manifest;
+    this.manifest =
+      this.hasCopies || root === undefined
+        ? manifest
+        : { ...manifest, root: { ...root, copy: undefined, delta: undefined } };
   }
 
   #replicate(result: { readonly kind: string }): void {

@@ -1,9 +1,6 @@
 import {
   Backoff,
   type ErrorCode,
-  errorCodeFromNumber,
-  NO_ERROR,
-  NO_LEADER,
   type Offset,
   type PartitionId,
   type RecentlyUsed,
@@ -12,7 +9,6 @@ import {
   type TopicId,
 } from '@moldau/base';
 import {
-  allowsBrokerProducers,
   createsDeadLetterTopics,
   deadLetterTopicProblem,
   type ShareGroupConfig,
@@ -20,7 +16,7 @@ import {
   topicByName,
   topicConfig,
 } from '@moldau/metadata';
-import { ApiService, ControllerService, CreateTopicsRequest, NewTopic, ProduceItem } from '@moldau/proto';
+import { ControllerService, CreateTopicsRequest, NewTopic } from '@moldau/proto';
 import { type BatchProducer, cutError, sequenceAfter } from '@moldau/records';
 import type { BrokerView, Partition } from '../broker-view.ts';
 import { produceBatch } from '../produce-batch.ts';
@@ -37,8 +33,6 @@ const DEAD_LETTERS_MAX = 500;
 /** Maximum number of rejected letters that later ones pass. */
 const REJECTED_MAX = 10_000;
 const WRITE_TIMEOUT_MS = 10_000;
-/** Longest wait for the response to a write. A leader that is cut off never answers. */
-const RESPONSE_MS_MAX = WRITE_TIMEOUT_MS + 5000;
 const RETRY_MS = { msMin: 100, msMax: 5000 };
 /** Time between two log lines about letters that wait. */
 const REPORT_EVERY_MS = 60_000;
@@ -267,36 +261,6 @@ export class DeadLetterProducer {
   async #write(sender: Sender, records: Uint8Array): Promise<void> {
     const { broker } = this.#context;
     const { topicId, partition } = sender;
-    if (allowsBrokerProducers(broker.image().features))
-      await produceBatch(broker, { topicId, partition, records, timeoutMs: WRITE_TIMEOUT_MS });
-    else await this.#writeAsClient(sender, records);
-  }
-
-  /** For brokers of 0.2.0. Without TLS, their ACLs see an anonymous client. @throws RequestError */
-  #writeAsClient({ topicId, partition }: Sender, records: Uint8Array): Promise<void> {
-    const { image, channels, timers } = this.#context.broker;
-    const leader = channels.to(image().topics.get(topicId)?.partitions[partition]?.leader ?? NO_LEADER);
-    if (leader === undefined) throw new RequestError('LEADER_NOT_AVAILABLE', 'the dead-letter topic has no leader now');
-    return new Promise((resolve, reject) => {
-      const end = (error?: RequestError): void => {
-        timer.cancel();
-        if (error === undefined) resolve();
-        else reject(error);
-        stream.close();
-      };
-      const timer = timers.after(RESPONSE_MS_MAX, () => {
-        end(new RequestError('REQUEST_TIMED_OUT', 'the leader of the dead-letter topic does not answer'));
-      });
-      const stream = leader.open(ApiService.produce, {
-        onMessage: ({ results: [result] }) => {
-          if (result?.errorCode === NO_ERROR) end();
-          else end(new RequestError(errorCodeFromNumber(result?.errorCode ?? -1), result?.message ?? ''));
-        },
-        onReady: () => undefined,
-        onClose: ({ message }) => end(new RequestError('NETWORK_EXCEPTION', message)),
-      });
-      const item = { topicId, partition, records, correlation: 1, leaderEpoch: -1, acks: -1 };
-      stream.send({ items: [ProduceItem.create({ ...item, timeoutMs: WRITE_TIMEOUT_MS })] });
-    });
+    await produceBatch(broker, { topicId, partition, records, timeoutMs: WRITE_TIMEOUT_MS });
   }
 }

@@ -30,7 +30,6 @@ const RETRY_BYTES = 8;
 /** The partition whose runs are joined. */
 export interface JoinedPartition {
   readonly runs: RecordRuns<RecordState>;
-  readonly rules: { readonly listsWaiting?: boolean; readonly foldsRetries?: boolean };
   /** The number of the first change that is not stored. */
   readonly unstoredChange: number;
 }
@@ -45,13 +44,13 @@ export function joinedRuns(
   const hasDelayed = left.state.kind === 'delayed' || right.state.kind === 'delayed';
   const joined = hasDelayed ? joinedDelayed(left.state, right.state, length, of) : joinedEqual(left.state, right.state);
   if (joined !== undefined || !(isRetry(left) || isRetry(right))) return joined;
-  if (of.rules.foldsRetries !== true || !mayList(of, RETRY_LIST_BYTES_MAX)) return undefined;
+  if (!mayList(of, RETRY_LIST_BYTES_MAX)) return undefined;
   return joinedDelayed(foldedRetry(left, of), foldedRetry(right, of), length, of);
 }
 
 /** Whether the partition has so many runs that a further list is worth its size, and has room for it. */
-export function mayList({ runs, rules }: JoinedPartition, bytesMax: number = LIST_BYTES_MAX): boolean {
-  return rules.listsWaiting === true && runs.count >= RUNS_WITH_LISTS_MIN && hasRoomInLists(runs, bytesMax);
+export function mayList({ runs }: JoinedPartition, bytesMax: number = LIST_BYTES_MAX): boolean {
+  return runs.count >= RUNS_WITH_LISTS_MIN && hasRoomInLists(runs, bytesMax);
 }
 
 export function hasRoomInLists(runs: RecordRuns<RecordState>, bytesMax: number = LIST_BYTES_MAX): boolean {
@@ -94,8 +93,7 @@ function joinedDelayed(
   const lengthMax = waitingCount * SPAN_PER_RECORD * 2 ** (of.runs.count / RUNS_PER_DOUBLING);
   const hasRetries = (left.waiting?.deliveryCounts ?? right.waiting?.deliveryCounts) !== undefined;
   if (waitingCount > (hasRetries ? RETRIES_MAX : WAITING_MAX) || length > lengthMax) return undefined;
-  // A copy of another cluster may have brought retries to a level that does not allow more of them.
-  if (hasRetries && (of.rules.foldsRetries !== true || !hasRoomInLists(of.runs))) return undefined;
+  if (hasRetries && !hasRoomInLists(of.runs)) return undefined;
   if (!hasRetries && passedMs >= dueMs && (isRestored || !mayList(of))) return undefined;
   const waiting =
     left.waiting === undefined || right.waiting === undefined

@@ -1,5 +1,4 @@
 import { type LeaderEpoch, NO_LEADER_EPOCH, type Offset } from '@moldau/base';
-import { allowsStoredLocks } from '@moldau/metadata';
 import type { ShareClaimant } from '@moldau/proto';
 import type { PartitionLeader } from '../broker-view.ts';
 import { CLAIM_MS, type Claim, type ClaimOutcome, LOCK_STORED_AFTER_MS } from '../state/record-locks.ts';
@@ -84,7 +83,7 @@ export class Claims {
     if (outcome === 'refused') this.#context.counters.claimsRefused++;
     if (outcome !== 'granted') return outcome;
     this.#context.counters.claims++;
-    if (this.#storesLocks) state.recordLocks.storeNow(claim.offset, claim.offset + 1, now);
+    state.recordLocks.storeNow(claim.offset, claim.offset + 1, now);
     return outcome;
   }
 
@@ -108,30 +107,25 @@ export class Claims {
     const now = shareNow(this.#context);
     if (this.#leader.reachedEpochStart) this.#waitEndMs = Math.min(this.#waitEndMs + of.stalledMs, now.ms + CLAIM_MS);
     if (Number.isFinite(this.#waitEndMs) && this.#waitEndMs <= now.ms && !of.isDeciding) this.endWait();
-    if (now.ms < this.#storeAtMs || !this.#storesLocks) return;
+    if (now.ms < this.#storeAtMs) return;
     this.#storeAtMs = now.ms + LOCK_STORED_AFTER_MS;
     if (state.recordLocks.store(now, LOCK_STORED_AFTER_MS)) this.#context.broker.turn.send(this.#owner);
   }
 
   /** Makes changes of the youngest locks too, whose members may be blocked beyond the next leader's wait. Returns whether there are locks. */
   storeAll(state: SharePartition): boolean {
-    if (!this.#hasClaimants || !this.#storesLocks) return false;
+    if (!this.#hasClaimants) return false;
     state.recordLocks.store(shareNow(this.#context), Number.NEGATIVE_INFINITY);
     return state.locks > 0;
   }
 
   beginHandOver(): void {
-    if (this.#hasClaimants && this.#storesLocks)
-      this.#handOverEndMs = this.#context.broker.clock.nowMs() + HAND_OVER_MS;
+    if (this.#hasClaimants) this.#handOverEndMs = this.#context.broker.clock.nowMs() + HAND_OVER_MS;
   }
 
   /** Whether no lock may begin, because the next leader would not know it. */
   get isHandingOver(): boolean {
     return Number.isFinite(this.#handOverEndMs) && this.#context.broker.clock.nowMs() < this.#handOverEndMs;
-  }
-
-  get #storesLocks(): boolean {
-    return allowsStoredLocks(this.#context.broker.image().features);
   }
 
   /** Delivers all records from now on, also after the state was opened again in this epoch. */

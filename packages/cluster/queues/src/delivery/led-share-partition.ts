@@ -1,6 +1,6 @@
 import { type Denial, type ErrorCode, type LeaderEpoch, type Offset, RequestError, WorkQueues } from '@moldau/base';
 import type { SharePartitionKey, StoredRecords } from '@moldau/coordinators';
-import { allowsQueueRecords, type ShareGroupConfig, shareGroupConfig } from '@moldau/metadata';
+import { type ShareGroupConfig, shareGroupConfig } from '@moldau/metadata';
 import type { Partition, PartitionLeader, PartitionReader, TurnTask } from '../broker-view.ts';
 import { DeadLetterWriter } from '../dead-letters/dead-letter-writer.ts';
 import type { Claimant } from '../runs/record-state.ts';
@@ -157,7 +157,7 @@ export class LedSharePartition implements PartitionReader, TurnTask {
   }
 
   get #rules(): ShareRules {
-    return shareRules(this.#context, this);
+    return shareRules(this);
   }
 
   /** The limit that keeps newer records from the group: that of its runs, or the broker's memory for delayed records. */
@@ -362,11 +362,11 @@ export class LedSharePartition implements PartitionReader, TurnTask {
   }
 
   #keepFates(state: SharePartition): void {
-    const { image, clock } = this.#context.broker;
+    const { clock } = this.#context.broker;
     const { queues, jobIdWindowMs } = this.partition.config;
     const queue = queues.find(({ name }) => name === this.key.groupId);
     // A failure or a cancellation must be known for as long as its id would count.
-    if (queue !== undefined && allowsQueueRecords(image().features))
+    if (queue !== undefined)
       state.fates.keep(state, { windowMs: Math.max(queue.fateMs, jobIdWindowMs), wallMs: clock.wallMs() });
   }
 

@@ -1,6 +1,6 @@
 import type { Offset } from '@moldau/base';
 import type { SharePartitionKey } from '@moldau/coordinators';
-import { allowsFoldedDelays, allowsFoldedRetries, allowsJobs, type ShareGroupConfig } from '@moldau/metadata';
+import type { ShareGroupConfig } from '@moldau/metadata';
 import type { Partition, TurnTask } from '../broker-view.ts';
 import type { DeadLetterContext } from '../dead-letters/dead-letter-producer.ts';
 import type { DelayMemory } from '../delays/delay-memory.ts';
@@ -34,28 +34,13 @@ export interface ShareOwner extends TurnTask {
 }
 
 /** Returns the rules in force for a group with these configs in a partition. */
-export function shareRules(
-  { broker }: ShareContext,
-  { config, partition }: Pick<ShareOwner, 'config' | 'partition'>,
-): ShareRules {
-  const { features } = broker.image();
+export function shareRules({ config, partition }: Pick<ShareOwner, 'config' | 'partition'>): ShareRules {
   const hasDeadLetters = config.deadLetterTopic !== '';
   return {
     ...config,
     hasDeadLetters,
     isCompacted: partition.config.isCompacted,
-    foldsDelays: allowsFoldedDelays(features),
-    listsWaiting: allowsJobs(features),
-    foldsRetries: allowsFoldedRetries(features),
   };
-}
-
-/**
- * Returns the group by which reads filter jobs that are addressed to one group. Undefined below level 17, where every
- * group gets every record, as on older brokers.
- */
-export function addressedGroup({ broker }: ShareContext, groupId: string): string | undefined {
-  return allowsJobs(broker.image().features) ? groupId : undefined;
 }
 
 /** Reads both clocks. */

@@ -6,7 +6,7 @@ import type { ReadRecords } from '../delays/delayed-runs.ts';
 import { readBatch } from '../delays/read-batch.ts';
 import { type KeyedRecord, keyHash } from '../order/key-order.ts';
 import type { SharePartition } from '../state/share-partition.ts';
-import { addressedGroup, type ShareContext } from './share-context.ts';
+import type { ShareContext } from './share-context.ts';
 import type { ShareWarnings } from './share-warnings.ts';
 
 /** Maximum bytes of one read, whatever the request allows. */
@@ -107,7 +107,6 @@ export class ShareReader {
     while (batches.length > 1 && (batches.at(-1)?.header.baseOffset ?? 0) >= until) batches.pop();
     const later: Promise<void>[] = [];
     const isNew = (offset: Offset): boolean => state.isNew(offset);
-    const group = addressedGroup(this.#context, groupId);
     const keys: (KeyedRecord[] | undefined)[] = [];
     const times = batches.map((batch, index): readonly ReadRecords[] => {
       const end = batchEndOffset(batch.header);
@@ -116,7 +115,7 @@ export class ShareReader {
       keys[index] = keyed;
       if (isAborted(batch.header, read.aborted ?? [])) return [{ end, due: 'absent' }];
       const known = readBatch(this.#context.broker, batch.part, batch, {
-        group,
+        group: groupId,
         onKey: keyed && ((offset, key) => keyed.push({ offset, key: keyHash(key) })),
         onUnreadable: (delay) => {
           if (isNew(delay.offset)) warnings.unreadable(delay);

@@ -193,7 +193,7 @@ export class WaitingRequests {
     if (state === undefined || this.#reading !== undefined || this.#owner.hasEnded) return;
     state.logStartsAt(this.#owner.partition.history.startOffset ?? 0);
     // A worker changes the delivery limit of its group just before it reads.
-    state.rules = shareRules(this.#context, this.#owner);
+    state.rules = shareRules(this.#owner);
     this.#wasClosed = this.#isClosed;
     const { lastAttempt } = this;
     this.#lastAttempts.review(lastAttempt !== undefined, this.#queue, this.#offerMs);

@@ -1,5 +1,4 @@
 import { counter, gauge, type MetricSample, type Offset, present, RequestError, WorkQueues } from '@moldau/base';
-import { allowsQueueRecords } from '@moldau/metadata';
 import type { JobIdCheck } from '@moldau/proto';
 import { type BatchHeader, isAppendTime, isTransactional, QUEUE_FULL, type RecordBatches } from '@moldau/records';
 import type { BrokerView, Partition, PartitionLeader, ProduceRejection } from '../broker-view.ts';
@@ -149,9 +148,8 @@ export class JobDeduplication {
 
   /** Returns the offsets of the jobs whose ids the batch repeats, and which have freed them. */
   async #freed(batch: JobBatch, window: IdWindow, jobs: readonly SentJob[]): Promise<Set<Offset> | ProduceRejection> {
-    const { batches, image } = this.#broker;
-    if (!allowsQueueRecords(image().features) || jobs.every((job) => window.index.find(job) === undefined))
-      return new Set();
+    const { batches } = this.#broker;
+    if (jobs.every((job) => window.index.find(job) === undefined)) return new Set();
     const header = headerOf(batch);
     const earlier = await batches.read(batch.records.bytes, header, (plain) => earlierJobs(plain, header, window));
     try {

@@ -43,7 +43,7 @@ export async function queueCounts(broker: BrokerView, of: CountedPartition, read
   const tally = new QueueTally(clock.wallMs(), isDeclared ? -1 : partition.config.retentionMs);
   const logEnd = broker.reads.readableEnd(partition, of.isCommittedOnly);
   const tail: UncountedRecords = { first: state.endOffset, end: logEnd, dueMsMin: 0, count: logEnd - state.endOffset };
-  const { locks: running, totals, rules } = state;
+  const { locks: running, totals } = state;
   let unread = 0;
   const uncounted = state.count(tally);
   // The start offset is no bound for the cache: one job with a long delay keeps it low, and finished records would pile
@@ -87,13 +87,12 @@ export async function queueCounts(broker: BrokerView, of: CountedPartition, read
   }
   if (cache !== undefined) cache.times = times;
   const { waiting, delayed, expiring } = tally;
-  const [failed, deleted] = rules.foldsDelays ? [totals.givenUp, totals.deleted] : [];
   return {
     waiting,
     delayed,
     running,
-    failed,
-    deleted,
+    failed: totals.givenUp,
+    deleted: totals.deleted,
     expiring,
     unread,
     oldestMs,

@@ -1,5 +1,4 @@
 import { RequestError, randomUuid, type TopicId } from '@moldau/base';
-import { allowsRateWindows } from '@moldau/metadata';
 import type { RateUse, StoredRateWindow } from '@moldau/proto';
 import type { BrokerView } from '../broker-view.ts';
 import type { Rate, RateWindow } from './rate-window.ts';
@@ -53,7 +52,7 @@ export class StoredRate {
 
   /** Returns how many permits may be granted that are valid until `endMs`. If none, it begins to reserve some. */
   claim(rate: Rate, { free, endMs }: Readonly<Record<'free' | 'endMs', number>>): number {
-    const isStored = rate.rateWindowMs >= STORED_WINDOW_MS_MIN && allowsRateWindows(this.#broker.image().features);
+    const isStored = rate.rateWindowMs >= STORED_WINDOW_MS_MIN;
     if (!isStored || free === 0) return free;
     const reserved = this.#reserved;
     const left = reserved !== undefined && endMs <= reserved.untilMs ? reserved.spentMax - this.#owner.window.spent : 0;

@@ -168,12 +168,10 @@ export function restoredState(batch: StateBatch): RecordState {
 /**
  * Returns the stored form of a state. An acquired record is stored as available, so a failover delivers it again unless
  * it is claimed.
- *
- * @param foldsDelays whether the stored format has the fields of delayed runs
  */
-export function storedState(state: RecordState, foldsDelays: boolean): Omit<StateBatch, 'first' | 'end'> {
+export function storedState(state: RecordState): Omit<StateBatch, 'first' | 'end'> {
   const { kind, deliveryCount, dueMs, waitingCount } = state;
-  const passedMs = foldsDelays && Number.isFinite(state.passedMs) ? state.passedMs : undefined;
+  const passedMs = Number.isFinite(state.passedMs) ? state.passedMs : undefined;
   if (kind === 'acquired')
     return {
       state: 'available',

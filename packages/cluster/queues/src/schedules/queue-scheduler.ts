@@ -1,5 +1,4 @@
 import { Backoff, type LogThrottle, type Offset, RequestError } from '@moldau/base';
-import { allowsBrokerTicks } from '@moldau/metadata';
 import type { ClusterProblem } from '@moldau/proto';
 import {
   LATE_MS_MAX,
@@ -14,7 +13,7 @@ import type { BrokerView, Partition, PartitionLeader } from '../broker-view.ts';
 import { type Attendance, queueAttendance } from './queue-attendance.ts';
 import { queueTopic, sendJobs } from './round-jobs.ts';
 import { RoundProducer } from './round-producer.ts';
-import { LEFT_TO_WORKERS, NO_WORKER, type Obstacle, obstacleOf, scheduleProblem } from './schedule-problems.ts';
+import { NO_WORKER, type Obstacle, obstacleOf, scheduleProblem } from './schedule-problems.ts';
 import { ScheduleReader } from './schedule-reader.ts';
 
 /** Pause after a step that has failed, or whose ticks wait for a worker. */
@@ -99,16 +98,11 @@ export class QueueScheduler {
     this.#isClosed = true;
   }
 
-  get #makesTicks(): boolean {
-    return allowsBrokerTicks(this.#context.broker.image().features);
-  }
-
   get #isDue(): boolean {
-    return this.#nextRoundMs <= this.#context.broker.clock.wallMs() && this.#makesTicks;
+    return this.#nextRoundMs <= this.#context.broker.clock.wallMs();
   }
 
   #obstacle(): Obstacle {
-    if (!this.#makesTicks) return LEFT_TO_WORKERS;
     const reason = this.#planner.refusal(this.#oldest.schedule) ?? this.#failure?.reason;
     if (reason !== undefined) return obstacleOf(reason);
     return this.#attendance === 'attended' ? obstacleOf('the broker has not caught up with the due ticks') : NO_WORKER;

@@ -11,11 +11,6 @@ export const NO_WORKER: Obstacle = {
   nextStep: 'start a worker of the queue, or remove the schedule',
 };
 
-export const LEFT_TO_WORKERS: Obstacle = {
-  cause: 'below level 18 of metadata.version a worker makes the jobs of schedules, and none does',
-  nextStep: 'start a worker of the queue, see health().schedules of its workers, or raise the level',
-};
-
 export const TOO_LARGE: Obstacle = {
   cause: `they are far more than ${SCHEDULES_MAX}, or the largest on a broker whose memory for schedules is full`,
   nextStep: 'remove some or make their values smaller; they go on when their topic is compacted',

@@ -118,12 +118,6 @@ export interface ShareRules {
   readonly locksMax: number;
   /** Whether records that are given up are copied to a dead-letter topic. */
   readonly hasDeadLetters: boolean;
-  /** Whether the stored state may have delayed runs and totals. Otherwise each record with a time of its own is a run. */
-  readonly foldsDelays: boolean;
-  /** Whether the stored state may list the waiting records of a run. */
-  readonly listsWaiting?: boolean;
-  /** Whether those lists may have retries. Otherwise each retry is a run. */
-  readonly foldsRetries?: boolean;
   /** Whether a record waits until all earlier ones with its key are finished. */
   readonly isOrderedByKey?: boolean;
   /** Whether a later record with the same key may replace one that waits. */
@@ -190,17 +184,9 @@ export class SharePartition {
   }
 
   set rules(rules: ShareRules) {
-    const beginsToFold = rules.foldsDelays && !this.#rules.foldsDelays;
-    const beginsToFoldRetries = rules.foldsRetries && !this.#rules.foldsRetries;
     if (rules.deliveriesMax !== this.#rules.deliveriesMax) this.#times = readyTimes(rules.deliveriesMax);
     this.#rules = rules;
     this.#applyOrder();
-    if (beginsToFoldRetries) this.#runs.set([...this.#runs.within()]);
-    if (!beginsToFold) return;
-    // The records that wait are read again, and then take fewer runs.
-    this.#runs.update(this.startOffset, this.endOffset, (state) => {
-      return state.kind === 'available' && state.deliveryCount === 0 && state.dueMs > 0 ? UNREAD : state;
-    });
   }
 
   /** The offset below which all records are acknowledged or archived. */
@@ -369,7 +355,7 @@ export class SharePartition {
   }
 
   get #joined(): JoinedPartition {
-    return { runs: this.#runs, rules: this.#rules, unstoredChange: this.#storedChange + 1 };
+    return { runs: this.#runs, unstoredChange: this.#storedChange + 1 };
   }
 
   /** Adds the records that wait or are delayed to the tally. Returns those that cannot be told apart without reading. */
@@ -525,13 +511,12 @@ export class SharePartition {
     const isNews = this.#change > this.#storedChange || this.startOffset !== this.#storedStart;
     if (!isNews) return undefined;
     const changed = this.#runs.atMost(negatedChange, -(this.#storedChange + 1));
-    const { foldsDelays } = this.rules;
     const batches = Array.from(changed, ({ first, end, state }) => ({
       first,
       end,
-      ...storedState(state, foldsDelays),
+      ...storedState(state),
     }));
-    const totals = foldsDelays && this.#givenUp + this.#deleted > 0 ? this.totals : undefined;
+    const totals = this.#givenUp + this.#deleted > 0 ? this.totals : undefined;
     return { change: this.#change, startOffset: this.startOffset, batches, totals, fates: this.fates.changes() };
   }
 
@@ -664,7 +649,7 @@ export class SharePartition {
 
   /** Returns the runs for the records of `run` that were read, from `first` on. */
   #afterReading(run: Run<RecordState>, first: Offset, records: readonly ReadRecords[]): Run<RecordState>[] {
-    const hasDelays = this.rules.foldsDelays && records.some(({ due }) => due !== 'absent' && due > 0);
+    const hasDelays = records.some(({ due }) => due !== 'absent' && due > 0);
     const change = this.#nextChange;
     const absent = this.#dropsAbsent ? droppedState(change) : undefined;
     if (hasDelays || run.state.kind === 'delayed') return folded(run, first, records, { change, absent });

@@ -1,12 +1,11 @@
 import { present } from '@moldau/base';
-import { decodeRecords, encodeRecords, SHARE_RECORDS, ShareState } from '@moldau/coordinators';
+import { decodeRecords, encodeRecords, SHARE_RECORDS, ShareState, type StateBatch } from '@moldau/coordinators';
 import { sized } from '@moldau/sim-host/test-tier';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { SharePartition } from '../../src/state/share-partition.ts';
 import { KEY, Queue } from '../support/model-queue.ts';
 
-const FOLDING = { listsWaiting: true, foldsRetries: true };
 const HOUR_MS = 3_600_000;
 const retryMs = (offset: number): number => HOUR_MS + ((offset * 7919) % HOUR_MS);
 
@@ -26,7 +25,7 @@ function waitingOf(leader: SharePartition): number[][] {
 
 test('retries: many in backoff stop neither new jobs nor cancellations, and the next leader knows each', () => {
   const retries = sized({ usual: 12_000, nightly: 200_000 });
-  const queue = failHalf(new Queue(100, FOLDING), 2 * retries);
+  const queue = failHalf(new Queue(100), 2 * retries);
   expect(queue.leader.runs).toBeLessThan(200 + retries / 64);
   expect(queue.leader.delayBytes / retries).toBeLessThan(40);
   expect(queue.bytesWritten / retries).toBeLessThan(8);
@@ -43,7 +42,7 @@ test('retries: the end of one among many is a small write, and a compacted log h
     usual: { retries: 12_000, bytesMax: 2_500 },
     nightly: { retries: 200_000, bytesMax: 6_000 },
   });
-  const queue = failHalf(new Queue(100, FOLDING), 2 * retries);
+  const queue = failHalf(new Queue(100), 2 * retries);
   let bytes = 0;
   for (let step = 1; step <= 1000; step++) {
     queue.alter(2 * ((step * 7919) % retries), 'cancel');
@@ -63,19 +62,18 @@ test('retries: the end of one among many is a small write, and a compacted log h
   expect(bytes / 1000).toBeLessThan(bytesMax);
 });
 
-test('retries: below level 18 a full partition still cancels, and it goes on when the level is raised', () => {
-  const queue = failHalf(new Queue(100, { listsWaiting: true }), 20_200);
-  expect(queue.leader.isFull).toBe(true);
-  expect([10, 11, 20_150].map((offset) => queue.alter(offset, 'cancel'))).toEqual(['changed', 'finished', 'changed']);
-  expect(queue.stored.value.batches.filter(({ retryList }) => retryList !== undefined)).toEqual([]);
-  queue.leader.rules = { ...queue.leader.rules, ...FOLDING };
-  queue.store();
-  expect(queue.stored.value.batches.length).toBeLessThan(200);
-  expect(queue.drain()).toHaveLength(199);
+test('retries: a state that was stored below level 18, with a batch for each retry, is folded when it is opened', () => {
+  const batches = Array.from({ length: 10_000 }, (_, index): StateBatch[] => [
+    { first: 2 * index, end: 2 * index + 1, state: 'available', deliveryCount: 1, dueMs: 5000 + index },
+    { first: 2 * index + 1, end: 2 * index + 2, state: 'acknowledged', deliveryCount: 1, dueMs: 0 },
+  ]).flat();
+  const opened = new SharePartition(new Queue(1).leader.rules, { startOffset: 0, batches });
+  expect(opened.isFull).toBe(false);
+  expect(waitingOf(opened)).toHaveLength(10_000);
 });
 
 test('retries: a copy that drops the list of retries loses no job, and repeats no finished one', () => {
-  const queue = failHalf(new Queue(100, FOLDING), 1000);
+  const queue = failHalf(new Queue(100), 1000);
   const batches = queue.stored.value.batches.map((batch) => ({ ...batch, retryList: undefined }));
   queue.leader = new SharePartition(queue.leader.rules, { startOffset: 0, batches });
   queue.wallMs = 2 * HOUR_MS;
@@ -92,7 +90,7 @@ test('retries: a state of level 18 stays readable, also when it is cut, and a da
   const sent = (change: object) => {
     const batches = value.batches.map((each) => ({ ...each, ...change }));
     const stored = decodeRecords(encodeRecords({ startOffset: batches[0]?.first ?? 0, batches }));
-    return stored && waitingOf(new SharePartition(new Queue(1, FOLDING).leader.rules, stored)).join(' ');
+    return stored && waitingOf(new SharePartition(new Queue(1).leader.rules, stored)).join(' ');
   };
   expect([{}, { first: 11 }, { end: 14 }, { first: 12, end: 14 }].map(sent)).toEqual([
     '10,1,1000 11,0,990 14,3,1010',
@@ -110,7 +108,7 @@ test('retries: among delays, keys, cancellations and failovers each runs at its 
   const steps = fc.array(fc.noBias(fc.tuple(fc.nat(19), fc.nat(length - 1))), { minLength: 300, maxLength: 300 });
   let restoredLists = 0;
   const property = fc.property(fc.boolean(), dues, steps, (isOrderedByKey, pattern, drawn) => {
-    const queue = new Queue(20, { ...FOLDING, isOrderedByKey });
+    const queue = new Queue(20, { isOrderedByKey });
     const open = new Map<number, { dueMs: number; attempts: number }>();
     for (let offset = 0; offset < length; offset++) {
       const due = pattern[offset % (pattern.length + 2)] ?? 0;
@@ -161,7 +159,7 @@ test.for([
   { name: 'that no worker has read', dueMs: retryMs, isRead: false },
 ])('cancel: scattered cancellations among jobs $name take few runs', ({ dueMs, isRead }) => {
   const length = sized({ usual: 20_000, nightly: 1_500_000 });
-  const queue = new Queue(isRead ? 2000 : 1, { listsWaiting: true });
+  const queue = new Queue(isRead ? 2000 : 1);
   for (let offset = 0; offset < length; offset++) queue.log.push(dueMs(offset));
   if (isRead) queue.drain();
   for (let offset = 49; offset < length; offset += 50) expect(queue.alter(offset, 'cancel')).toBe('changed');

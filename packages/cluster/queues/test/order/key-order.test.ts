@@ -4,7 +4,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { EMPTY, KEY, Queue } from '../support/model-queue.ts';
 
-const ORDERED = { listsWaiting: true, isOrderedByKey: true };
+const ORDERED = { isOrderedByKey: true };
 const FAR_MS = 1e12;
 
 function send(queue: Queue, due: number | 'absent', key?: number): void {
@@ -178,7 +178,7 @@ test('order by key: a partition looks 250,000 jobs ahead, and goes on when the o
 });
 
 test('order by key: turning it on also orders the jobs that were read or have failed before', () => {
-  const queue = new Queue(10, { listsWaiting: true });
+  const queue = new Queue(10);
   for (let count = 0; count < 4; count++) send(queue, 0, 0);
   expect(queue.take(2)).toEqual([0, 1]);
   queue.finish(1, 'release');
@@ -201,7 +201,7 @@ test('order by key: the late outcome of an attempt does not end the next attempt
 });
 
 test('cancel: every second of 30,000 delayed jobs is cancelled in few runs, and stays so after a failover', () => {
-  const queue = new Queue(500, { listsWaiting: true });
+  const queue = new Queue(500);
   for (let count = 0; count < 30_000; count++) send(queue, 5000 + count);
   work(queue);
   for (let offset = 0; offset < 30_000; offset += 2) queue.alter(offset, 'cancel');

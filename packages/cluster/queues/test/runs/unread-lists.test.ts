@@ -17,7 +17,7 @@ function work(queue: Queue): number[] {
 
 test('cancel: reminders between jobs that no worker has read take few runs, and the jobs keep their order', () => {
   const length = sized({ usual: 3000, nightly: 100_000 });
-  const queue = new Queue(1, { listsWaiting: true });
+  const queue = new Queue(1);
   for (let offset = 0; offset < length; offset++) queue.log.push(offset % 2 === 0 ? 0 : LATER_MS + offset);
   const offsets = [...queue.log.keys()];
   for (const offset of offsets.filter((each) => each % 2 === 1 && each % 20 !== 1)) queue.alter(offset, 'cancel');
@@ -38,7 +38,7 @@ test('cancel: in a backlog, exactly the other jobs run, at their times and in th
   const steps = fc.array(fc.noBias(fc.tuple(fc.nat(39), fc.nat(length - 1))), { minLength: 600, maxLength: 600 });
   const sizes = fc.integer({ min: 1, max: 5 });
   const property = fc.property(sizes, fc.boolean(), dues, steps, (batchSize, isOrderedByKey, pattern, drawn) => {
-    const queue = new Queue(batchSize, { listsWaiting: true, isOrderedByKey });
+    const queue = new Queue(batchSize, { isOrderedByKey });
     const open = new Map<number, number>();
     for (let offset = 0; offset < length; offset++) {
       const due = pattern[offset % pattern.length] ?? 0;

@@ -8,7 +8,7 @@ test.each([false, true])(
     for (let seed = 0; seed < 60; seed++) {
       const random = new SimRandom(seed);
       const below = (end: number): number => random.uint32() % end;
-      const queue = new Queue(1 + below(20), { isOrderedByKey, listsWaiting: true, foldsRetries: true });
+      const queue = new Queue(1 + below(20), { isOrderedByKey });
       queue.leader.fates.keep(queue.leader, { windowMs: 1e9, wallMs: 0 });
       for (let offset = 0; offset < 400; offset++) {
         queue.log.push(below(2) * (2000 + below(1000)));

@@ -2,7 +2,7 @@ import { present } from '@moldau/base';
 import { expect, test } from 'vitest';
 import { SharePartition, type ShareRules } from '../../src/state/share-partition.ts';
 
-const RULES: ShareRules = { lockMs: 30_000, deliveriesMax: 5, locksMax: 1, hasDeadLetters: false, foldsDelays: true };
+const RULES: ShareRules = { lockMs: 30_000, deliveriesMax: 5, locksMax: 1, hasDeadLetters: false };
 const ANN = { id: 'ann', blockedMsMax: 60_000 };
 const BOB = { id: 'bob', blockedMsMax: 0 };
 const at = (ms: number) => ({ ms, wallMs: 1_000_000 + ms });

@@ -8,7 +8,7 @@ import { SharePartition, type ShareRules } from '../../src/state/share-partition
 
 const RECORDS = 40;
 const KEY = { groupId: 'g', topicId: 'AAAAAAAAAAAAAAAAAAAAAQ', partition: 0 };
-const RULES: ShareRules = { lockMs: 100, deliveriesMax: 3, locksMax: 15, hasDeadLetters: false, foldsDelays: false };
+const RULES: ShareRules = { lockMs: 100, deliveriesMax: 3, locksMax: 15, hasDeadLetters: false };
 
 type Step =
   | { readonly kind: 'acquire'; readonly member: number; readonly count: number; readonly aligned: boolean }
@@ -341,10 +341,12 @@ test('share partition: the work grows with the runs, not with the records', () =
   partition.acquire('m', { first: 0, end, recordsMax: end }, now);
   partition.acknowledge('m', [{ first: 10, end, type: 'accept' }], now);
   expect(partition.runs).toBe(2);
-  expect(partition.changes()?.batches).toEqual([{ first: 10, end, state: 'acknowledged', deliveryCount: 1, dueMs: 0 }]);
+  expect(partition.changes()?.batches).toEqual([
+    { first: 10, end, state: 'acknowledged', deliveryCount: 1, dueMs: 0, passedMs: 0 },
+  ]);
 });
 
-test('share partition: records that are done behind a waiting one are one run, also in the stored state', () => {
+test('share partition: records that are done behind a waiting one join its run, also in the stored state', () => {
   const { partition, state, now } = new Model();
   partition.read(0, [{ end: 1, due: now.wallMs + 1 }]);
   for (let first = 1; first < 100; first += 2) {
@@ -360,5 +362,5 @@ test('share partition: records that are done behind a waiting one are one run, a
     partition.stored(changes);
   }
   expect(partition.runs).toBe(2);
-  expect(state.value.batches).toMatchObject([{ first: 1, end: 101 }]);
+  expect(state.value.batches).toMatchObject([{ first: 0, end: 100, state: 'delayed', waitingCount: 1 }]);
 });

@@ -10,7 +10,6 @@ const RULES: ShareRules = {
   deliveriesMax: 1000,
   locksMax: 500,
   hasDeadLetters: false,
-  foldsDelays: true,
 };
 export const EMPTY = { snapshotEpoch: 0, stateEpoch: 7, leaderEpoch: 1, sequence: 0, startOffset: 0, batches: [] };
 
@@ -99,9 +98,7 @@ export class Queue {
   store(): void {
     this.leader.touch();
     const changes = present(this.leader.changes(), 'a change');
-    const change = this.stored.change({ ...EMPTY, sequence: ++this.#sequence }, changes, {
-      allowsParts: this.leader.rules.foldsRetries === true,
-    });
+    const change = this.stored.change({ ...EMPTY, sequence: ++this.#sequence }, changes);
     const { key, value } = SHARE_RECORDS.encode({ ...change, key: KEY });
     this.compacted.delete(key.join());
     this.compacted.set(key.join(), { key, value });

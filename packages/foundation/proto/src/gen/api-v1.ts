@@ -11733,7 +11733,7 @@ export const ApiService: {
   readonly alterClientQuotas: UnaryMethod<AlterClientQuotasRequest, AlterClientQuotasResponse>;
   readonly alterScramCredentials: UnaryMethod<AlterScramCredentialsRequest, AlterScramCredentialsResponse>;
   readonly alterTeams: UnaryMethod<AlterTeamsRequest, AlterTeamsResponse>;
-  /** For mirrors. They need TLS, and a caller that users.export.principals or users.import.principals names. */
+  /** For `moldau mirror` alone. They need TLS, and a caller that users.export.principals or users.import.principals names. */
   readonly exportUsers: UnaryMethod<ExportUsersRequest, ExportUsersResponse>;
   readonly importUsers: UnaryMethod<ImportUsersRequest, ImportUsersResponse>;
   readonly electLeaders: UnaryMethod<ElectLeadersRequest, ElectLeadersResponse>;

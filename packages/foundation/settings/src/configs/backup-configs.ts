@@ -8,7 +8,7 @@ export const BACKUP_CONFIGS: readonly ConfigDefinition[] = [
   ofCluster(BACKUP, {
     type: { kind: 'boolean' },
     defaultValue: 'false',
-    doc: 'Makes restore points in the object store. Sets remote.storage.enable=true on every topic that does not set it to false. Needs level 16 of metadata.version.',
+    doc: 'Makes restore points in the object store. Sets remote.storage.enable=true on every topic that does not set it to false.',
   }),
   ofCluster('backup.interval.ms', {
     type: long(1000, DAY_MS),
@@ -25,7 +25,7 @@ export const BACKUP_CONFIGS: readonly ConfigDefinition[] = [
 export const CLAIM_CONFIG: ConfigDefinition = ofCluster('remote.log.storage.claim', {
   type: { kind: 'text' },
   defaultValue: '',
-  doc: 'Confirms that the disks of all brokers were moved, not copied, so that the cluster goes on writing to its folder of the bucket. moldau why shows the value, which is valid only for the present disks and hosts. Needs level 17 of metadata.version.',
+  doc: 'Confirms that the disks of all brokers were moved, not copied, so that the cluster goes on writing to its folder of the bucket. moldau why shows the value, which is valid only for the present disks and hosts.',
 });
 
 export const UNDELETE_CONFIG: ConfigDefinition = {
@@ -35,7 +35,7 @@ export const UNDELETE_CONFIG: ConfigDefinition = {
   defaultValue: String(DAY_MS),
   scopes: ['topic', 'cluster'],
   isListedOnlyIfSet: true,
-  doc: 'Time in ms for which a deleted tiered topic can be brought back. 0: it cannot, and its deletion does not wait for the bucket. Needs level 16 of metadata.version.',
+  doc: 'Time in ms for which a deleted tiered topic can be brought back. 0: it cannot, and its deletion does not wait for the bucket.',
 };
 
 export const BACKUP_ORDER_CONFIG: ConfigDefinition = {

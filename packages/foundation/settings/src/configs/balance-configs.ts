@@ -11,13 +11,6 @@ export const AUTO_REPLICA_REBALANCE = 'auto.replica.rebalance.enable';
 /** Name of the config by which the controller demotes sick brokers. */
 export const STALL_TIME = 'broker.stall.time.max.ms';
 
-/** Configs that nodes below level 8 of `metadata.version` would ignore, with harm. */
-export const BALANCE_CONFIGS_OF_LEVEL_8: ReadonlySet<string> = new Set([
-  CORDONED_LOG_DIRS,
-  REASSIGNMENT_RATE,
-  AUTO_REPLICA_REBALANCE,
-]);
-
 /** Configs that decide where replicas and leaders move, and how fast. */
 export const BALANCE_CONFIGS: readonly ConfigDefinition[] = [
   {
@@ -43,7 +36,7 @@ export const BALANCE_CONFIGS: readonly ConfigDefinition[] = [
     type: long(0, 600_000),
     defaultValue: '2000',
     scopes: ['cluster'],
-    doc: 'A broker whose disk, network or process stalls for about this many ms, while most brokers are healthy, is demoted: in-sync replicas lead in its place. At least 1000, or 0: no broker is demoted, and an active controller that brokers cannot reach stays active. Needs level 18 of metadata.version.',
+    doc: 'A broker whose disk, network or process stalls for about this many ms, while most brokers are healthy, is demoted: in-sync replicas lead in its place. At least 1000, or 0: no broker is demoted, and an active controller that brokers cannot reach stays active.',
   },
   {
     name: AUTO_REPLICA_REBALANCE,

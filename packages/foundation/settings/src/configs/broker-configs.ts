@@ -123,7 +123,7 @@ export const BROKER_CONFIGS: readonly ConfigDefinition[] = [
     type: { kind: 'list', of: 'records' },
     defaultValue: '',
     scopes: ['cluster'],
-    doc: 'Records that coordinators give up, each as topic:partition:offset. Such a record counts as the deletion of its key. Name only those that a coordinator which is out of service reports. Needs level 10 of metadata.version.',
+    doc: 'Records that coordinators give up, each as topic:partition:offset. Such a record counts as the deletion of its key. Name only those that a coordinator which is out of service reports.',
   },
   {
     name: 'errors.deadletterqueue.topic.name.prefix',

@@ -58,7 +58,7 @@ export interface ConfigDefinition {
   readonly lengthMax?: number;
   /**
    * Set when the config is described only where it has a value. Tools that copy all configs of a topic would otherwise
-   * set it on clusters that reject it: Apache Kafka, and Moldau below the level that it needs.
+   * set it on Apache Kafka, which rejects it.
    */
   readonly isListedOnlyIfSet?: true;
   /** Set when only the default is accepted. Says why, and what to do instead. */

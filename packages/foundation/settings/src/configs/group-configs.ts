@@ -6,8 +6,6 @@ const GROUP_AND_CLUSTER = ['group', 'cluster'] as const;
 /** Twice the minute for which common clients keep a transaction open, or wait between commits. */
 export const NORMAL_WAIT_MS = 120_000;
 
-const NEEDS_LEVEL = 'Needs level 10 of metadata.version.';
-
 /** The bounds are the defaults of Kafka's brokers. Without a value, the setting of the coordinator's node applies. */
 function timesOf(type: 'consumer' | 'share', member: string): ConfigDefinition[] {
   const time = (name: string, bounds: ConfigType, doc: string): ConfigDefinition => ({
@@ -17,7 +15,7 @@ function timesOf(type: 'consumer' | 'share', member: string): ConfigDefinition[]
     defaultValue: undefined,
     scopes: ['group'],
     isListedOnlyIfSet: true,
-    doc: `${doc} Default: group.${name}. ${NEEDS_LEVEL}`,
+    doc: `${doc} Default: group.${name}.`,
   });
   return [
     time(
@@ -33,8 +31,8 @@ function timesOf(type: 'consumer' | 'share', member: string): ConfigDefinition[]
   ];
 }
 
-/** Configs that brokers below level 10 of `metadata.version` would ignore. */
-export const GROUP_CONFIGS_OF_LEVEL_10: readonly ConfigDefinition[] = [
+/** Configs of groups. The names on the cluster are those of Kafka's brokers. */
+export const GROUP_CONFIGS: readonly ConfigDefinition[] = [
   ...timesOf('consumer', 'a member with `group.protocol=consumer`'),
   ...timesOf('share', 'a member of a share group'),
   {
@@ -44,13 +42,8 @@ export const GROUP_CONFIGS_OF_LEVEL_10: readonly ConfigDefinition[] = [
     defaultValue: 'true',
     scopes: ['group'],
     isListedOnlyIfSet: true,
-    doc: `Whether the members of a share group may renew the lock of a record. ${NEEDS_LEVEL}`,
+    doc: `Whether the members of a share group may renew the lock of a record.`,
   },
-];
-
-/** Configs of groups. The names on the cluster are those of Kafka's brokers. */
-export const GROUP_CONFIGS: readonly ConfigDefinition[] = [
-  ...GROUP_CONFIGS_OF_LEVEL_10,
   ...QUEUE_GROUP_CONFIGS,
   {
     name: 'normal.wait.ms',
@@ -91,7 +84,7 @@ export const GROUP_CONFIGS: readonly ConfigDefinition[] = [
     type: { kind: 'text' },
     defaultValue: 'latest',
     scopes: ['group'],
-    doc: 'Where a share group starts in a partition that it has never read: latest, earliest, or at the records of a time ago, as in by_duration:PT1H (ISO 8601, from level 10 of metadata.version on).',
+    doc: 'Where a share group starts in a partition that it has never read: latest, earliest, or at the records of a time ago, as in by_duration:PT1H (ISO 8601).',
   },
   {
     name: 'share.isolation.level',

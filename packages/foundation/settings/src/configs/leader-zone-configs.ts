@@ -20,7 +20,6 @@ export const DRAINED_ZONES_CONFIG: ConfigDefinition = ofZones(
   'Zones that lead only if no other can, whatever a topic prefers. "moldau leader drain" sets it.',
 );
 
-function ofZones(name: string, scopes: ConfigDefinition['scopes'], text: string): ConfigDefinition {
-  const doc = `${text} Needs level 18 of metadata.version.`;
+function ofZones(name: string, scopes: ConfigDefinition['scopes'], doc: string): ConfigDefinition {
   return { name, defaultName: name, type: { kind: 'list' }, defaultValue: '', scopes, doc };
 }

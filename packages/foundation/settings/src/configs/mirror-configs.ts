@@ -42,7 +42,7 @@ export const MIRROR_CONFIGS: readonly ConfigDefinition[] = [
   managedConfig('mirror.error', TEXT, '', 'Why the mirror no longer copies this topic. Set by moldau mirror.'),
 ];
 
-/** What a planned failover notes on the topics of its source. They need level 17 of `metadata.version`. */
+/** What a planned failover notes on the topics of its source.  */
 export const CLOSED_GROUP_CONFIGS: readonly ConfigDefinition[] = [
   managedConfig(
     'mirror.closed.groups',
@@ -58,7 +58,6 @@ export const CLOSED_GROUP_CONFIGS: readonly ConfigDefinition[] = [
   ),
 ];
 
-/** Needs level 18 of `metadata.version`. */
 export const KEPT_OFFSETS_CONFIG: ConfigDefinition = managedConfig(
   'mirror.kept.offsets',
   TEXT,
@@ -66,7 +65,6 @@ export const KEPT_OFFSETS_CONFIG: ConfigDefinition = managedConfig(
   'By partition, the offset below which a copy keeps records that its source deletes. Set by moldau mirror failback.',
 );
 
-/** Needs level 18 of `metadata.version`. */
 export const ORIGINAL_DELETED_CONFIG: ConfigDefinition = managedConfig(
   'mirror.original.deleted',
   { kind: 'boolean' },

@@ -71,13 +71,13 @@ const IDENTITY: readonly ConfigDefinition[] = [
     'broker.unit',
     int(0),
     undefined,
-    'The unit of which this broker is a shard: the node.id of its first shard. The shards of a unit count as one failure domain. moldau server sets it for the shards that it starts. Needs metadata.version 17.',
+    'The unit of which this broker is a shard: the node.id of its first shard. The shards of a unit count as one failure domain. moldau server sets it for the shards that it starts.',
   ),
   ofNode(
     'broker.shards',
     TEXT,
     '1',
-    'Number of broker processes that this node runs as one unit, from 1 to 64. auto: one for each 1.5 cores and 2 GiB of memory. More than one need metadata.version 17.',
+    'Number of broker processes that this node runs as one unit, from 1 to 64. auto: one for each 1.5 cores and 2 GiB of memory.',
   ),
   ofNode(
     'broker.shard.id.step',

@@ -5,8 +5,7 @@ function queueConfig(
   scope: ConfigScope,
   of: { readonly name: string; readonly type: ConfigType; readonly defaultValue: string; readonly doc: string },
 ): ConfigDefinition {
-  const doc = `${of.doc} Needs level 17 of metadata.version.`;
-  return { ...of, defaultName: of.name, scopes: [scope], isListedOnlyIfSet: true, doc };
+  return { ...of, defaultName: of.name, scopes: [scope], isListedOnlyIfSet: true };
 }
 
 /** The configs of a topic with declared queues. */

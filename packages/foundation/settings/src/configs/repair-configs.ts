@@ -13,7 +13,7 @@ export const REPAIR_CONFIGS: readonly ConfigDefinition[] = [
     AUTO_REPAIR,
     { kind: 'boolean' },
     'false',
-    'Whether the controller restores the vote of an emptied controller, rebuilds lost replicas, spreads partitions over the zones, and relieves full disks. A new cluster is founded with true. Needs level 18 of metadata.version.',
+    'Whether the controller restores the vote of an emptied controller, rebuilds lost replicas, spreads partitions over the zones, and relieves full disks. A new cluster is founded with true.',
   ),
   ofCluster(
     'auto.repair.delay.ms',
@@ -49,7 +49,7 @@ export const KEEP_ZONES_CONFIG: ConfigDefinition = {
   defaultValue: 'false',
   scopes: ['topic'],
   isListedOnlyIfSet: true,
-  doc: 'Whether the repair moves each replica only within its zone, and so does not spread the topic. Needs level 18 of metadata.version.',
+  doc: 'Whether the repair moves each replica only within its zone, and so does not spread the topic.',
 };
 
 function ofCluster(name: string, type: ConfigType, defaultValue: string, doc: string): ConfigDefinition {

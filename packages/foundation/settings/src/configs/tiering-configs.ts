@@ -16,7 +16,7 @@ export const REFILL_CONFIG: ConfigDefinition = {
 export const TIERING_CONFIGS: readonly ConfigDefinition[] = [
   flag(
     TIERING,
-    'Copies the records to the object store of the brokers. retention.ms and retention.bytes then cover disks and bucket together. Needs level 15 of metadata.version.',
+    'Copies the records to the object store of the brokers. retention.ms and retention.bytes then cover disks and bucket together.',
   ),
   flag(
     'remote.log.copy.disable',

@@ -133,7 +133,7 @@ const SAFETY: readonly ConfigDefinition[] = [
     type: int(1),
     defaultValue: '1',
     scopes: TOPIC_AND_CLUSTER,
-    doc: 'With acks=all a record is acknowledged only while the in-sync replicas are in this many zones (broker.rack). Above 1, a broker without a rack counts for no zone, and the replicas of each partition must be in this many zones. Needs level 8 of metadata.version.',
+    doc: 'With acks=all a record is acknowledged only while the in-sync replicas are in this many zones (broker.rack). Above 1, a broker without a rack counts for no zone, and the replicas of each partition must be in this many zones.',
   },
   {
     name: 'durability',

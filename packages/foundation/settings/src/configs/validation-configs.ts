@@ -20,7 +20,7 @@ function ofPart(part: 'key' | 'value'): ConfigDefinition[] {
       defaultValue: 'false',
       scopes: ['topic'],
       isListedOnlyIfSet: true,
-      doc: `Whether the leader rejects a record whose ${part} does not fit a schema that is registered under the subject of the topic. A null ${part} is accepted. Needs confluent.schema.registry.url on the brokers, and level 9 of metadata.version.`,
+      doc: `Whether the leader rejects a record whose ${part} does not fit a schema that is registered under the subject of the topic. A null ${part} is accepted. Needs confluent.schema.registry.url on the brokers.`,
     },
     {
       name: strategy,
@@ -38,7 +38,7 @@ function ofPart(part: 'key' | 'value'): ConfigDefinition[] {
  * Validation against schemas, under the names of Confluent Server. They have no default for the cluster, which would
  * also apply to the topic of the registry.
  */
-export const SCHEMA_CONFIGS: readonly ConfigDefinition[] = [...ofPart('value'), ...ofPart('key')];
+const SCHEMA_CONFIGS: readonly ConfigDefinition[] = [...ofPart('value'), ...ofPart('key')];
 
 export const BATCH_VALIDATION = 'batch.validation.enable';
 export const FORMAT_VALIDATION = 'schema.validation.formats.enable';
@@ -52,7 +52,7 @@ export const VALIDATION_CONFIGS: readonly ConfigDefinition[] = [
     defaultValue: 'true',
     scopes: ['topic'],
     isListedOnlyIfSet: true,
-    doc: 'Whether the leader decompresses each produced batch and checks its records. false saves that time, but one faulty producer can then stop all consumers of a partition. The records are still checked if another config needs them: compaction, message.timestamp.before.max.ms, compression.type or a schema validation. Needs level 10 of metadata.version.',
+    doc: 'Whether the leader decompresses each produced batch and checks its records. false saves that time, but one faulty producer can then stop all consumers of a partition. The records are still checked if another config needs them: compaction, message.timestamp.before.max.ms, compression.type or a schema validation.',
   },
   ...SCHEMA_CONFIGS,
   {
@@ -62,7 +62,7 @@ export const VALIDATION_CONFIGS: readonly ConfigDefinition[] = [
     defaultValue: 'false',
     scopes: ['topic'],
     isListedOnlyIfSet: true,
-    doc: "Whether confluent.value.schema.validation and confluent.key.schema.validation also check the keyword format of JSON Schema, as Confluent's serializers do. Needs level 13 of metadata.version.",
+    doc: "Whether confluent.value.schema.validation and confluent.key.schema.validation also check the keyword format of JSON Schema, as Confluent's serializers do.",
   },
 ];
 

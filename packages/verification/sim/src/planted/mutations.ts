@@ -96,8 +96,8 @@ export const MUTATIONS: Readonly<Record<string, readonly Mutation[]>> = {
   'deposed-controller-answers': [
     {
       file: 'cluster/controller/src/metadata-writer.ts',
-      find: 'isAsked ? this.#quorum.confirmLeadership()',
-      replace: 'false ? undefined',
+      find: 'return this.#quorum.confirmLeadership()',
+      replace: 'return Promise.resolve()',
     },
   ],
   /** A `replicated` topic becomes `flushed` although acknowledged records may not be on disk. */

@@ -201,7 +201,6 @@ function bootBroker(
       consumerSessionTimeoutMs: 6_000,
       shareSessionTimeoutMs: 6_000,
       offsetsRetentionCheckMs: 2_000,
-      trimBytesMin: 64 * 1024,
     },
     transactions: internal,
     share: internal,

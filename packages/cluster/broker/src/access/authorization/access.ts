@@ -1,4 +1,4 @@
-import { type Denial, type ErrorCode, requiredLevel, type TopicId } from '@moldau/base';
+import type { Denial, ErrorCode, TopicId } from '@moldau/base';
 import { CLUSTER_RESOURCE, type ClusterImage, topicById } from '@moldau/metadata';
 import type { AuditEvent, AuditLog } from '../audit/audit-log.ts';
 import {
@@ -148,8 +148,7 @@ export class Access {
   #advice(): string {
     const advice = 'ask an administrator for an ACL';
     const teams = this.policy.teamsOf(this.subject).join(', ');
-    if (teams === '')
-      return this.#tokenTeams?.length ? `${advice}. The token's teams need ${requiredLevel(17)}` : advice;
+    if (teams === '') return advice;
     return `${advice}. The user's teams: ${teams.slice(0, SHOWN_LENGTH_MAX)}${teams.length > SHOWN_LENGTH_MAX ? '…' : ''}`;
   }
 

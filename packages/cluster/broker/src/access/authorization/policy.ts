@@ -4,7 +4,6 @@ import {
   type AccessQuestion,
   type AclClient,
   AclSet,
-  allowsTeams,
   CLUSTER_RESOURCE,
   type ClusterImage,
   decidingAcl,
@@ -33,7 +32,7 @@ export interface AuthorizerSettings {
 }
 
 /** The part of the metadata on which decisions depend. */
-type Rules = Pick<ClusterImage, 'acls' | 'teams' | 'features' | 'configs'>;
+type Rules = Pick<ClusterImage, 'acls' | 'teams' | 'configs'>;
 
 /** A user at an address, with the teams of its token. A policy adds the stored teams. */
 export interface Subject extends AclClient {
@@ -56,10 +55,10 @@ export class Policy {
   #count = 0;
 
   /** @param settings undefined: everything is allowed */
-  constructor(settings: AuthorizerSettings | undefined, { acls, teams, features, configs }: Rules) {
+  constructor(settings: AuthorizerSettings | undefined, { acls, teams, configs }: Rules) {
     this.#settings = settings;
     this.acls = acls;
-    this.#rules = { acls, teams, features, configs };
+    this.#rules = { acls, teams, configs };
     const named = [...(settings?.superUsers ?? [])].flatMap((principal) => teamOf(principal) ?? []);
     this.superTeams = named.filter((team) => team !== ACL_WILDCARD);
   }
@@ -70,18 +69,13 @@ export class Policy {
   }
 
   /** Whether this is the policy of these rules. */
-  follows({ acls, teams, features, configs }: Rules): boolean {
-    return (
-      acls === this.acls &&
-      teams === this.#rules.teams &&
-      features === this.#rules.features &&
-      configs === this.#rules.configs
-    );
+  follows({ acls, teams, configs }: Rules): boolean {
+    return acls === this.acls && teams === this.#rules.teams && configs === this.#rules.configs;
   }
 
-  /** Returns the given and the stored teams of a user. There are none until all brokers apply the ACLs of teams. */
+  /** Returns the given and the stored teams of a user.  */
   teamsOf({ principal, teams = [] }: Omit<AclClient, 'host'>): readonly string[] {
-    if (!allowsTeams(this.#rules.features) || !principal.startsWith(USER_TYPE)) return [];
+    if (!principal.startsWith(USER_TYPE)) return [];
     const stored = this.#rules.teams.get(principal.slice(USER_TYPE.length));
     return stored === undefined ? teams : [...new Set([...stored, ...teams])];
   }

@@ -1,6 +1,5 @@
 import { errorNumber, NO_ERROR, type TopicId } from '@moldau/base';
 import { fetch, type ResponseInput } from '@moldau/kafka-protocol';
-import { allowsLineage } from '@moldau/metadata';
 import {
   type FetchSession,
   FetchSessions,
@@ -40,8 +39,7 @@ export function fetchHandler(context: KafkaContext): KafkaHandler {
       bytesMax: Math.min(request.maxBytes, context.quotas.responseBytesMax(call)),
       isCommittedOnly: conditions.isCommittedOnly,
       isInSession: session !== undefined,
-      // Below that level a restart may forget the purge offset, so the reader must not rely on it.
-      keepsTombstones: request.keepsTombstones && allowsLineage(conditions.image.features),
+      keepsTombstones: request.keepsTombstones,
     });
     if (session !== undefined) session.waiting = fetching;
     const answer = (): FetchResponse => {

@@ -1,6 +1,5 @@
 import { errorNumber } from '@moldau/base';
 import { type ApiVersionRange, apiVersions } from '@moldau/kafka-protocol';
-import { allowsShareGroups, isLevelTooLow } from '@moldau/metadata';
 import { finalizedLevels, KAFKA_FEATURES } from '../features.ts';
 import type { KafkaContext } from '../kafka-context.ts';
 import { type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';
@@ -10,8 +9,6 @@ const SOFTWARE_NAME = /^[a-zA-Z0-9](?:[a-zA-Z0-9\-.]*[a-zA-Z0-9])?$/;
 const SOFTWARE_FROM_VERSION = 3;
 /** First version that can carry a feature whose minimum level is 0. */
 const LEVEL_ZERO_FROM_VERSION = 4;
-/** APIs that a cluster serves only with share groups. Clients take them for a promise that share groups exist. */
-const SHARE_APIS: ReadonlySet<number> = new Set([76, 77, 78, 79, 90, 91, 92]);
 
 export function apiVersionsHandler(context: KafkaContext, advertised: () => readonly ApiVersionRange[]): KafkaHandler {
   return kafkaHandler(apiVersions, (request, call) => {
@@ -32,7 +29,7 @@ export function apiVersionsHandler(context: KafkaContext, advertised: () => read
     }
     return {
       errorCode: 0,
-      apiKeys: advertised().filter(({ apiKey }) => !SHARE_APIS.has(apiKey) || !isLevelTooLow(image, allowsShareGroups)),
+      apiKeys: advertised(),
       supportedFeatures: KAFKA_FEATURES.filter(
         ({ minLevel }) => minLevel > 0 || apiVersion >= LEVEL_ZERO_FROM_VERSION,
       ).map(({ name: feature, minLevel, maxLevel }) => ({ name: feature, minVersion: minLevel, maxVersion: maxLevel })),

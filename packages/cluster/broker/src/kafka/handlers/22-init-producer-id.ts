@@ -14,9 +14,6 @@ export function initProducerIdHandler(context: KafkaContext): KafkaHandler {
     const { apiVersion } = call;
     const { transactionalId, transactionTimeoutMs: timeoutMs, producerId, producerEpoch } = request;
     if (transactionalId === null) return await withoutTransactions(context, context.authorizer.admit(call));
-    // This error code stops the producer in every client; on UNSUPPORTED_VERSION librdkafka would try again forever.
-    if (!context.transactions(call).isAllowed)
-      return errorResponse('TRANSACTIONAL_ID_AUTHORIZATION_FAILED', apiVersion);
     if ((producerId === NONE) !== (producerEpoch === NONE)) return errorResponse('INVALID_REQUEST', apiVersion);
     const current = producerId === NONE ? undefined : { producerId, producerEpoch };
     const response = await context.transactions(call).initialize(transactionalId, { timeoutMs, current });

@@ -16,16 +16,15 @@ export function updateFeaturesHandler(context: KafkaContext): KafkaHandler {
   return kafkaHandler(updateFeatures, async ({ featureUpdates, timeoutMs, validateOnly }, call) => {
     const denial = context.authorizer.admit(call).clusterRejection('updateFeatures');
     if (denial !== undefined) return { ...toErrorFields(denial), results: [] };
-    const { features } = context.requests.image();
     const error =
-      problemOf(featureUpdates, features) ?? (await update(context, call, featureUpdates, { timeoutMs, validateOnly }));
+      problemOf(featureUpdates) ?? (await update(context, call, featureUpdates, { timeoutMs, validateOnly }));
     const results =
       error === undefined ? featureUpdates.map(({ feature }) => ({ ...toErrorFields(undefined), feature })) : [];
     return { ...toErrorFields(error), results };
   });
 }
 
-function problemOf(updates: readonly Update[], features: ReadonlyMap<string, number>): RequestError | undefined {
+function problemOf(updates: readonly Update[]): RequestError | undefined {
   const [twice] = findDuplicates(updates.map(({ feature }) => feature));
   if (twice !== undefined)
     return new RequestError('INVALID_REQUEST', `The request names ${twice} twice. Name it once.`);
@@ -40,7 +39,7 @@ function problemOf(updates: readonly Update[], features: ReadonlyMap<string, num
       return invalid(
         `${feature} cannot be at level ${level}: this broker supports ${known.minLevel} to ${known.maxLevel}.`,
       );
-    const fixed = builtInLevel(feature, features);
+    const fixed = builtInLevel(feature);
     if (fixed !== undefined && fixed !== level) return invalid(`The level of ${feature} is fixed at ${fixed}.`);
   }
   return undefined;
@@ -53,7 +52,7 @@ async function update(
   { timeoutMs, validateOnly }: { readonly timeoutMs: number; readonly validateOnly: boolean },
 ): Promise<RequestError | undefined> {
   for (const { feature: name, maxVersionLevel: level } of updates) {
-    if (builtInLevel(name, context.requests.image().features) !== undefined) continue;
+    if (builtInLevel(name) !== undefined) continue;
     const request = { name, level, validateOnly };
     const response = await changeCluster(context, call, forwardUpdateFeatures, request, timeoutMs);
     if (response instanceof RequestError) return response;

@@ -1,4 +1,4 @@
-import { errorNumber, NO_ERROR, outcomeNumber, requiredLevel, type TopicId } from '@moldau/base';
+import { errorNumber, NO_ERROR, outcomeNumber, type TopicId } from '@moldau/base';
 import { type RequestOf, type ResponseInput, shareFetch } from '@moldau/kafka-protocol';
 import { type SharedFetch, type SharedPartition, ShareFetching } from '@moldau/queues';
 import { type KafkaContext, LeaderHints } from '../kafka-context.ts';
@@ -28,7 +28,6 @@ export function shareFetchHandler(context: KafkaContext): KafkaHandler {
         nodeEndpoints: [],
       };
     };
-    if (!share.isEnabled) return rejected('UNSUPPORTED_VERSION', `share groups need ${requiredLevel(6)}`);
     if (groupId === null || memberId === null || memberId === '') {
       return rejected('INVALID_REQUEST', 'the request names no group or no member');
     }

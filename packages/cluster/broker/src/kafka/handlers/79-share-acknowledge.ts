@@ -1,4 +1,4 @@
-import { errorNumber, NO_ERROR, outcomeNumber, requiredLevel, type TopicId } from '@moldau/base';
+import { errorNumber, NO_ERROR, outcomeNumber, type TopicId } from '@moldau/base';
 import { type ResponseInput, shareAcknowledge } from '@moldau/kafka-protocol';
 import { type KafkaContext, LeaderHints } from '../kafka-context.ts';
 import { type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';
@@ -16,7 +16,6 @@ export function shareAcknowledgeHandler(context: KafkaContext): KafkaHandler {
     const rejected = (code: Parameters<typeof errorNumber>[0], errorMessage: string): Response => {
       return { errorCode: errorNumber(code), errorMessage, responses: [], nodeEndpoints: [] };
     };
-    if (!share.isEnabled) return rejected('UNSUPPORTED_VERSION', `share groups need ${requiredLevel(6)}`);
     if (groupId === null || memberId === null || memberId === '') {
       return rejected('INVALID_REQUEST', 'the request names no group or no member');
     }

@@ -1,21 +1,6 @@
-import {
-  counter,
-  type ErrorCode,
-  gauge,
-  type MetricSample,
-  RecentlyUsed,
-  requiredLevel,
-  topicPartitionKey,
-} from '@moldau/base';
+import { counter, type ErrorCode, gauge, type MetricSample, RecentlyUsed, topicPartitionKey } from '@moldau/base';
 import type { LogDirectory, LogMove, PartitionLog } from '@moldau/log';
-import {
-  allowsDiskMoves,
-  brokerDynamicConfig,
-  hasReplica,
-  partitionOf,
-  topicById,
-  topicByName,
-} from '@moldau/metadata';
+import { brokerDynamicConfig, hasReplica, partitionOf, topicById, topicByName } from '@moldau/metadata';
 import type { ReplicaLogDir, ReplicaLogDirMove } from '@moldau/proto';
 import type { ReplicaId, WantedMove } from '../directories/move-ledger.ts';
 import type { MoveParts } from './move-parts.ts';
@@ -168,8 +153,7 @@ export class DiskMoves {
         this.#preferred.set(key, { path, untilMs: ports.clock.nowMs() + PREFERENCE_MS });
       return { code: 'REPLICA_NOT_AVAILABLE', message: `broker ${config.nodeId} does not have this replica` };
     }
-    if (allowsDiskMoves(image.features)) return wanted;
-    return { code: 'POLICY_VIOLATION', message: `a move between directories needs ${requiredLevel(14)}` };
+    return wanted;
   }
 
   #target(path: string): LogDirectory | MoveRejection {

@@ -1,4 +1,4 @@
-import { allowsQueueRecords, queueRecordsOf, type TopicImage, topicConfig } from '@moldau/metadata';
+import { queueRecordsOf, type TopicImage, topicConfig } from '@moldau/metadata';
 import type { KnownDeclarations, QueueRecord, ShortEpoch } from '@moldau/proto';
 import type { Access } from '../../access/authorization/access.ts';
 import type { RequestContext } from '../request-context.ts';
@@ -8,9 +8,8 @@ export function knownDeclarations(
   context: RequestContext,
   access: Access,
   asked: readonly TopicImage[],
-): KnownDeclarations | undefined {
+): KnownDeclarations {
   const image = context.image();
-  if (!allowsQueueRecords(image.features)) return undefined;
   const topics = asked
     .filter(({ name }) => access.allows('describeTopicConfigs', name))
     .map(({ name, topicId, partitions }) => ({

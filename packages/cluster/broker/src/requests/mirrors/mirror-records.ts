@@ -1,7 +1,6 @@
 /** Reads and changes the record of a mirror, and confirms its fence (docs/design/mirror.md#state). */
-import { checkCount, type Denial, enforce, errorNumber, RequestError, requiredLevel } from '@moldau/base';
+import { checkCount, type Denial, enforce, errorNumber, RequestError } from '@moldau/base';
 import {
-  allowsMirrorRecords,
   CLUSTER_RESOURCE,
   type ClusterImage,
   closesTopic,
@@ -43,7 +42,7 @@ export function describeMirror(
   access: Access,
   of: DescribeMirrorRequest,
 ): AlterMirrorResponse {
-  const { mirrors, offset: metadataOffset } = imageWithRecords(context);
+  const { mirrors, offset: metadataOffset } = currentImage(context);
   const nowMs = Math.floor(context.clock.wallMs());
   const record = access.allows('consume', MIRRORS_TOPIC) ? mirrors.get(mirrorKey(of)) : undefined;
   return AlterMirrorResponse.create({ metadataOffset, ...(record && { record, nowMs }) });
@@ -133,15 +132,13 @@ function finalEnds(
   });
 }
 
-function imageWithRecords(context: RequestContext): ClusterImage {
+function currentImage(context: RequestContext): ClusterImage {
   checkCurrent(context.isCurrent);
-  const image = context.image();
-  if (allowsMirrorRecords(image.features)) return image;
-  throw new RequestError('UNSUPPORTED_VERSION', `Failovers that brokers enforce need ${requiredLevel(18)}`);
+  return context.image();
 }
 
 function rejectionOf(context: RequestContext, access: Access, request: AlterMirrorRequest): Denial | undefined {
-  const [{ change }, image, wallMs] = [request, imageWithRecords(context), context.clock.wallMs()];
+  const [{ change }, image, wallMs] = [request, currentImage(context), context.clock.wallMs()];
   if (change === undefined) return undefined;
   if (change.kind !== 'fence') return access.clusterRejection('alterMirror');
   const stored = image.mirrors.get(mirrorKey(request))?.fence;

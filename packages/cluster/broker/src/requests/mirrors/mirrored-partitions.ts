@@ -1,14 +1,12 @@
 import { type ErrorCode, enforce, type Offset, RequestError } from '@moldau/base';
 import type { AppendResult } from '@moldau/log';
-import { allowsFullMirrors, checkMirrorGuard } from '@moldau/metadata';
+import { checkMirrorGuard } from '@moldau/metadata';
 import type { AppendMirroredRequest, MirroredPartition, MirroredResult } from '@moldau/proto';
 import {
   type BatchHeader,
   compressionCodec,
-  hasWideFields,
   parseBatchHeader,
   producerResetBatch,
-  type RecordBatches,
   recordBatches,
   validateBatches,
 } from '@moldau/records';
@@ -69,7 +67,6 @@ export async function appendMirrored(
   const batches = bytes.length === 0 ? [] : validateBatches(bytes, context.checksum);
   if (batches.some(({ header }) => compressionCodec(header) > CODEC_MAX))
     throw new RequestError('UNSUPPORTED_COMPRESSION_TYPE', 'a batch has an unknown compression codec');
-  checkLevel(context, { bytes, batches });
   const resumesAt = Math.min(logStartOffset, batches[0]?.header.baseOffset ?? logStartOffset);
   const deleting = resumesAt > expectedEnd ? skipTo(context, partition, resumesAt) : undefined;
   if (deleting !== undefined) {
@@ -108,17 +105,6 @@ export async function promoteMirrored(
   const { startOffset = -1 } = partition.history;
   await awaitReplication(context, partition, endOffset);
   return { logStartOffset: startOffset, endOffset };
-}
-
-/** A follower of an older version would stop at a batch with wide fields, or take it for damage. @throws RequestError */
-function checkLevel(context: RequestContext, { bytes, batches }: RecordBatches): void {
-  if (allowsFullMirrors(context.image().features)) return;
-  const wide = batches.find(({ position }) => hasWideFields(bytes, position));
-  if (wide === undefined) return;
-  throw new RequestError(
-    'INVALID_RECORD',
-    `the batch at offset ${wide.header.baseOffset} has a timestamp or a producer that older versions cannot store: upgrade all nodes, and raise metadata.version to 17`,
-  );
 }
 
 /** @throws RequestError */

@@ -1,14 +1,7 @@
 /** The broker's side of the groups and queues of a mirror (docs/reference/mirrored-groups.md). */
-import { checkCount, enforce, type Offset, outcomeNumber, RequestError, requiredLevel } from '@moldau/base';
+import { checkCount, enforce, type Offset, outcomeNumber, RequestError } from '@moldau/base';
 import { type Coordinators, claimOffsets, coordinatorKey, decodeKeptState, sharedEnd } from '@moldau/coordinators';
-import {
-  allowsFullMirrors,
-  allowsMirrorRepairs,
-  closedGroups,
-  isLatePosition,
-  isLevelTooLow,
-  topicById,
-} from '@moldau/metadata';
+import { closedGroups, isLatePosition, topicById } from '@moldau/metadata';
 import {
   type ActiveGroup,
   type ClaimPositionsRequest,
@@ -118,10 +111,8 @@ export async function mirrorOffsets(
   access: Access,
   { groupId, offsets, guard }: MirrorOffsetsRequest,
 ): Promise<CommitOffsetsResponse> {
-  checkWriter(context, access, offsets);
+  checkWriter(access, offsets);
   enforce(access.rejection('alterGroupOffsets', groupId));
-  if (offsets.some(({ isDeleted }) => isDeleted) && isLevelTooLow(context.requests.image(), allowsMirrorRepairs))
-    throw new RequestError('UNSUPPORTED_VERSION', `a mirror that deletes offsets needs ${requiredLevel(18)}`);
   if (isLatePosition(context.requests.image(), groupId, guard))
     return { errorCodes: offsets.map(() => outcomeNumber('INVALID_RECORD_STATE')) };
   return { errorCodes: (await context.coordinators.groups.commitMirrored(groupId, offsets)).map(outcomeNumber) };
@@ -133,7 +124,7 @@ export async function mirrorQueue(
   access: Access,
   request: MirrorQueueRequest,
 ): Promise<MirrorQueueResponse> {
-  checkWriter(context, access, [request]);
+  checkWriter(access, [request]);
   const { key } = decodeKeptState(request);
   enforce(access.rejection('alterGroupOffsets', key.groupId));
   if (topicById(context.requests.image(), key.topicId)?.partitions[key.partition] === undefined)
@@ -149,7 +140,7 @@ export async function claimPositions(
   access: Access,
   { topics, ofQueues, isUpgrade }: ClaimPositionsRequest,
 ): Promise<ClaimPositionsResponse> {
-  checkWriter(context, access, topics);
+  checkWriter(access, topics);
   if ((ofQueues && isUpgrade) || topics.some(({ endOffsets }) => endOffsets.some((end) => end < 0)))
     throw new RequestError('INVALID_REQUEST', 'an end offset is negative, or the request upgrades queues');
   const { groups, shareStates } = context.coordinators;
@@ -164,11 +155,9 @@ export async function claimPositions(
 }
 
 /** @throws RequestError */
-function checkWriter({ requests }: PositionsContext, access: Access, items: readonly { topicId: string }[]): void {
+function checkWriter(access: Access, items: readonly { topicId: string }[]): void {
   checkCount(items.length, ITEMS_MAX, 'topics or offsets');
   enforce(access.clusterRejection('writeMirrored'));
   for (const topicId of new Set(items.map((item) => item.topicId)))
     enforce(access.topicIdRejection('alterTopicOffsets', topicId));
-  if (isLevelTooLow(requests.image(), allowsFullMirrors))
-    throw new RequestError('UNSUPPORTED_VERSION', `the positions of a mirror need ${requiredLevel(17)}`);
 }

@@ -1,11 +1,5 @@
 /** Tells clients with a standby from which clusters this one has taken over. `moldau mirror failover` writes the configs. */
-import {
-  allowsFullMirrors,
-  announcedTakeovers,
-  type ClusterImage,
-  topicConfigValue,
-  topicMirrorState,
-} from '@moldau/metadata';
+import { announcedTakeovers, type ClusterImage, topicConfigValue, topicMirrorState } from '@moldau/metadata';
 import type { DescribeTakeoversRequest, DescribeTakeoversResponse, Takeover, TakeoverPoint } from '@moldau/proto';
 import { FAILOVER_POINT_CONFIG, takeoverValue } from '@moldau/settings';
 import type { Access } from '../../access/authorization/access.ts';
@@ -30,7 +24,8 @@ export function describeTakeovers(
     ...known,
     takeovers: known.takeovers.map((each) => ({ ...each, isInForce: each.isInForce && !hasEnded(image, each) })),
     clusterId: image.clusterId,
-    isSupported: allowsFullMirrors(image.features),
+    // A copier of 0.3.0 would otherwise take this cluster for one without planned failovers.
+    isSupported: true,
     points: known.points.filter(
       (each) => each.fromClusterId === pointsFromClusterId && access.allows('describeTopic', each.topic),
     ),

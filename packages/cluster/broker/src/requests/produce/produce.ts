@@ -4,12 +4,10 @@ import {
   type LeaderEpoch,
   type Offset,
   type PartitionId,
-  requiredLevel,
   type TopicId,
   type WorkQueues,
 } from '@moldau/base';
 import { beginsUnjoined } from '@moldau/coordinators';
-import { allowsTransactions } from '@moldau/metadata';
 import type { Acknowledged } from '@moldau/proto';
 import { type BatchHeader, isTransactional, type RecordBatches, withAppendTime } from '@moldau/records';
 import { isScheduleTopic } from '@moldau/schedules';
@@ -158,8 +156,6 @@ function joinAndAdmit(
   records: RecordBatches,
   header: BatchHeader,
 ): ProduceOutcome | Promise<ProduceOutcome> {
-  if (!allowsTransactions(context.image().features))
-    return produceError('INVALID_RECORD', `transactional batches need ${requiredLevel(6)}`);
   if (ask.transactionalId === '')
     return produceError('TRANSACTIONAL_ID_AUTHORIZATION_FAILED', 'a transactional batch needs a transactional id');
   const { starts } = context;

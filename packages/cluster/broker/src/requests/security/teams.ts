@@ -1,5 +1,5 @@
-import { enforce, RequestError, requiredLevel } from '@moldau/base';
-import { allMemberships, allowsTeams } from '@moldau/metadata';
+import { enforce } from '@moldau/base';
+import { allMemberships } from '@moldau/metadata';
 import type { DescribeTeamsResponse } from '@moldau/proto';
 import type { Caller } from '../../access/authorization/access.ts';
 import { checkCurrent } from '../leadership.ts';
@@ -12,8 +12,7 @@ export function describeTeams(
 ): DescribeTeamsResponse {
   enforce(authorizer.admit(caller).clusterRejection('describeTeams'));
   checkCurrent(requests.isCurrent);
-  const { features, teams } = requests.image();
-  if (!allowsTeams(features)) throw new RequestError('UNSUPPORTED_VERSION', `Teams need ${requiredLevel(17)}`);
+  const { teams } = requests.image();
   const memberships = allMemberships(teams).sort((left, right) =>
     (left.team === right.team ? left.user < right.user : left.team < right.team) ? -1 : 1,
   );

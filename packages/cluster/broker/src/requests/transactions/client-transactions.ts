@@ -31,11 +31,6 @@ export class ClientTransactions {
     this.#image = image;
   }
 
-  /** Whether the cluster's level has transactions. */
-  get isAllowed(): boolean {
-    return this.#transactions.isAllowed;
-  }
-
   /** @throws RequestError */
   async find(transactionalId: string): Promise<BrokerState> {
     enforce(this.#access.rejection('describeTransaction', transactionalId));

@@ -1,7 +1,7 @@
 import { type ErrorCode, type Offset, type PartitionId, RequestError, type TopicId } from '@moldau/base';
 import { PRODUCER_EPOCH_MAX } from '@moldau/coordinators';
 import type { TransactionEnd } from '@moldau/log';
-import { allowsTransactions, isLevelTooLow, topicConfigValue } from '@moldau/metadata';
+import { topicConfigValue } from '@moldau/metadata';
 import type { AbortInPartitionRequest } from '@moldau/proto';
 import { RESET_PRODUCER_ID } from '@moldau/records';
 import type { Partition, ProduceWait } from '../../partitions/partition.ts';
@@ -24,7 +24,6 @@ export async function writeMarker(
   at: { readonly topicId: TopicId; readonly partition: PartitionId },
   end: TransactionEnd,
 ): Promise<ErrorCode | undefined> {
-  if (isLevelTooLow(context.image(), allowsTransactions)) return 'UNSUPPORTED_VERSION';
   const fault = markerFault(end);
   if (fault !== undefined) return fault;
   try {

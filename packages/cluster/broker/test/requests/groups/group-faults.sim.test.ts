@@ -20,8 +20,9 @@ interface Commit {
  */
 async function run(seed: string): Promise<void> {
   const random = new SimRandom(`group faults ${seed}`);
-  const world = new GroupWorld(seed, { trimBytesMin: 3000, topicPartitions: 1, commitTimeoutMs: 2000 });
+  const world = new GroupWorld(seed, { topicSegmentBytes: 4096, topicPartitions: 1, commitTimeoutMs: 2000 });
   await world.openWith(3);
+  world.controller.setClusterConfig('log.cleaner.backoff.ms', '500');
   const topicId = world.controller.image.topicIds.get(OFFSETS_TOPIC) ?? '';
   const commits: Commit[] = [];
   let seen = 0;

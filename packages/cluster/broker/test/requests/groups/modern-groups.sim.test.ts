@@ -79,6 +79,26 @@ test('server-side assignment: members, epochs and partitions survive a failover'
   });
 });
 
+test('server-side assignment: a compaction of the log keeps the group', async () => {
+  const world = new World('compaction', { topicSegmentBytes: 4096, topicPartitions: 1 });
+  await world.start(3);
+  world.controller.setClusterConfig('log.cleaner.backoff.ms', '500');
+  await world.joins('a');
+  for (let round = 0; round < 60; round++) {
+    await world.joins(`b${round}`);
+    await world.beat({ memberId: `b${round}`, memberEpoch: -1 });
+  }
+  await world.run(35_000);
+  const id = await world.coordinatorId('g');
+  const samples = [...world.broker(id).metrics.samples()];
+  expect(samples.find(({ name }) => name === 'moldau_log_compactions_total')?.value).toBeGreaterThan(0);
+  world.kill(id);
+  expect(await world.beat({ memberEpoch: 1 })).toMatchObject({ errorCode: 0, memberEpoch: 121, assignment: null });
+  expect((await world.coordinator('g')).describeModern('consumer', 'g')).toMatchObject({
+    group: { members: [{ memberId: 'a', topics: ['t'] }] },
+  });
+});
+
 test('server-side assignment: a response waits until the group is replicated', async () => {
   const world = new World('unreplicated', { commitTimeoutMs: 2000 });
   await world.start(3);

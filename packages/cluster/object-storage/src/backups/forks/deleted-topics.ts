@@ -143,7 +143,7 @@ export class DeletedTopics {
    *
    * @param positions the offsets of their groups, in the order of the topics
    */
-  async keep(topics: readonly TopicImage[], positions: readonly GroupPositions[] | undefined): Promise<void> {
+  async keep(topics: readonly TopicImage[], positions: readonly GroupPositions[]): Promise<void> {
     const [image, deletedMs] = [this.#image, Math.floor(this.#coordinator.context.clock.wallMs())];
     const changes = topics.flatMap((topic, at): StateChange[] => {
       const { topicId, tierId, name } = topic;
@@ -151,8 +151,8 @@ export class DeletedTopics {
       const times = { deletedMs, expiresMs, expiresAgeMs: this.#coordinator.ageMs + (expiresMs - deletedMs) };
       const matching = { acls: image.acls.matching('topic', name) };
       const acls = TopicAcls.encode(matching).length <= PART_BYTES_MAX ? matching : undefined;
-      const bytes = positions?.[at] && GroupPositions.encode(positions[at]);
-      const positionsParts = bytes && Math.ceil(bytes.length / PART_BYTES_MAX);
+      const bytes = GroupPositions.encode(present(positions[at], 'the positions of a topic'));
+      const positionsParts = Math.ceil(bytes.length / PART_BYTES_MAX);
       const entry = { ...times, tierId, template: templateOf(image, topic), acls, positionsParts };
       const earlier = partIds(topicId, this.#entries.get(topicId)?.positionsParts).slice(positionsParts);
       // Delete surplus parts of the offsets first, then store the topic's entry, and then the new parts. So after a
@@ -161,11 +161,9 @@ export class DeletedTopics {
         ...earlier.map((id) => entryChange(POSITIONS_ENTRIES, id, undefined)),
         entryChange(DELETED_TOPIC_ENTRIES, topicId, entry),
         ...partIds(topicId, positionsParts).map((id, index) =>
-          entryChange(
-            POSITIONS_ENTRIES,
-            id,
-            bytes && { part: bytes.subarray(index * PART_BYTES_MAX, (index + 1) * PART_BYTES_MAX) },
-          ),
+          entryChange(POSITIONS_ENTRIES, id, {
+            part: bytes.subarray(index * PART_BYTES_MAX, (index + 1) * PART_BYTES_MAX),
+          }),
         ),
       ];
     });

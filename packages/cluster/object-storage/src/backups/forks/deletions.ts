@@ -4,7 +4,7 @@
  * delete. The first upload comes before the closing, so an outage of the bucket does not stop the producers.
  */
 import { errorNumber, NO_ERROR, RequestError, sleep, type TopicId, withTimeout } from '@moldau/base';
-import { allowsKeptPositions, type ClusterImage, type TopicImage, topicsToKeep, unkeptText } from '@moldau/metadata';
+import { type ClusterImage, type TopicImage, topicsToKeep, unkeptText } from '@moldau/metadata';
 import {
   ControllerService,
   type DeleteTopicsRequest,
@@ -162,10 +162,9 @@ export class Deletions {
   async #keep(topics: readonly TopicImage[], closure: Closure): Promise<string | undefined> {
     if (topics.length === 0) return undefined;
     const { clock, timers } = this.#coordinator.context;
-    let positions: GroupPositions[] | undefined;
+    let positions: GroupPositions[];
     try {
-      if (allowsKeptPositions(this.#image.features))
-        positions = await this.#parts.positions.close(topics, closure, clock.nowMs() + POSITIONS_MS_MAX);
+      positions = await this.#parts.positions.close(topics, closure, clock.nowMs() + POSITIONS_MS_MAX);
     } catch (error) {
       if (!(error instanceof RequestError)) throw error;
       return `the offsets of its groups cannot be read (${error.message})`;

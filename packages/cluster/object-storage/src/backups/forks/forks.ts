@@ -1,8 +1,7 @@
 /** Creates a topic from the records of an existing topic, of a deleted one, or of one in a restore point. */
-import { quoted, RequestError, randomUuid, requiredLevel, type TopicId } from '@moldau/base';
+import { quoted, RequestError, randomUuid, type TopicId } from '@moldau/base';
 import type { BrokerChannels } from '@moldau/coordinators';
 import {
-  allowsQueueRecords,
   type ClusterImage,
   countDomains,
   isCordoned,
@@ -272,8 +271,6 @@ export class Forks implements CoordinatorTask {
     const { name, timeMs } = request;
     const { template, lostQueues } = withOwnQueues(this.#image, source.template, name);
     const { queues } = template;
-    if (queues.length > 0 && !allowsQueueRecords(this.#image.features))
-      throw new RequestError('UNSUPPORTED_VERSION', `The queues of ${name} need ${requiredLevel(18)}`);
     const { configs, retention, isCompacted } = configsFrom(this.#image, template, request.configs);
     const leavesQueues = lostQueues.length > 0;
     const isChosen = [...source.template.cleanup.keys()].some((config) => request.configs.has(config));

@@ -146,10 +146,7 @@ export class PointAttempt {
         if (clock.nowMs() < endMs) return false;
         throw abandoned(this.obstacle);
       }
-      if (request.heldProducers === undefined || answer.hasCheckedProducers) return !answer.hasMore;
-      throw abandoned(
-        `broker ${brokerId} runs an older version, which cannot make a restore point while a transaction coordinator is missing`,
-      );
+      return !answer.hasMore;
     };
     const goOnWithout = (brokerId: NodeId, error: unknown): true => {
       if (!(this.#terms.isLenient && error instanceof RequestError)) throw error;

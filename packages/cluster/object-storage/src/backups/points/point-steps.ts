@@ -216,6 +216,7 @@ export class PointSteps {
     }
     const end = request.index + POINT_PAGE_MANIFESTS_MAX;
     const partitions = this.#collected.slice(request.index, end);
+    // A storage coordinator of 0.3.0 abandons the point without `hasCheckedProducers`.
     return { partitions, hasMore: end < this.#collected.length, hasCheckedProducers: heldProducers !== undefined };
   }
 

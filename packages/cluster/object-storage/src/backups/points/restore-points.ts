@@ -2,7 +2,6 @@ import { gauge, type MetricSample, RequestError, sleep } from '@moldau/base';
 import type { BrokerChannels } from '@moldau/coordinators';
 import {
   aboutBroker,
-  allowsSecondCopies,
   type BackupConfig,
   backupConfig,
   encodeSnapshot,
@@ -254,8 +253,7 @@ export class RestorePoints implements CoordinatorTask {
     // this method runs, so the parts stay even if the previous point expires.
     if (same !== undefined && (await this.#scrub.areSound(same.parts))) return same.parts;
     const { bucket } = folderAccess(context, state.summary.folder);
-    const hasCopies = allowsSecondCopies(content.image.features);
-    const out = new BlobWriter(context, bucket, { ...state.summary, secretId, hasCopies }, TIER_LIMITS_DEFAULT);
+    const out = new BlobWriter(context, bucket, { ...state.summary, secretId }, TIER_LIMITS_DEFAULT);
     return await writePoint(out, { ...content, metadata: encodeSnapshot(content.image) });
   }
 }

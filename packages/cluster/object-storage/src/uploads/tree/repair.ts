@@ -150,9 +150,8 @@ class Repair {
   #replaceableFrom({ base, end, height }: TreeEntry): Offset {
     const first = Math.max(base, this.#remote.manifest.start);
     if (first >= this.#diskStart) return first;
-    // Replace only the end of an extent if `metadata.version` is at least 17. The old blob then has batches beyond its
-    // shortened tree entry, and older brokers do not ignore those.
-    return height === 0 && this.#task.out.hasCopies ? Math.min(this.#diskStart, end) : end;
+    // The old blob of an extent may keep batches beyond its shortened tree entry, so only its end is replaced.
+    return height === 0 ? Math.min(this.#diskStart, end) : end;
   }
 
   async #fromDisk(entry: TreeEntry): Promise<readonly TreeEntry[]> {
@@ -208,7 +207,6 @@ class Repair {
   }
 
   async #isWeak(at: Pointer, kind: 'root' | 'page'): Promise<boolean> {
-    const { out, probe } = this.#task;
-    return (out.hasCopies && !hasSecondWay(at)) || (await probe.faultOf(at, kind)) !== undefined;
+    return !hasSecondWay(at) || (await this.#task.probe.faultOf(at, kind)) !== undefined;
   }
 }

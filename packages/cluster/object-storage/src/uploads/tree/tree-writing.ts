@@ -84,7 +84,7 @@ export async function writeRoot(
   }
   const root = { entries: [...paged, ...entries.slice(loose)], open, producers };
   const plain = TierRoot.encode(root);
-  const delta = out.hasCopies ? asDelta(root, earlier) : undefined;
+  const delta = asDelta(root, earlier);
   const at =
     delta === undefined ? await out.twice('root', plain, 'packed') : { ...(await out.packed('root', plain)), ...delta };
   blobs.remember(at, plain);

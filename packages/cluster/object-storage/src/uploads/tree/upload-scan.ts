@@ -70,7 +70,7 @@ export class UploadScan {
    * @param appended how long ago the last of the batches was appended, and the partition's current `ledMs`. Without it,
    *   the entry has only the times of the timestamps.
    */
-  add(batches: Uint8Array, appended?: { readonly ageMs: number; readonly ledMs: number | undefined }): Piece {
+  add(batches: Uint8Array, appended?: { readonly ageMs: number; readonly ledMs: number }): Piece {
     const { ageMs = this.#nowMs, ledMs } = appended ?? {};
     const appendMs = this.#nowMs - ageMs;
     const piece = { ...this.#nextEntry(), batches, bytes: batches.length, newestMs: Math.max(appendMs, 0) };

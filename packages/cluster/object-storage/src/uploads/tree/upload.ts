@@ -29,10 +29,8 @@ interface UploadTask {
   readonly repacks: boolean;
   /** Set for a topic with declared queues and no compaction by key. The duplicate jobs that it drops were never in its log. */
   readonly dropsDuplicates?: boolean;
-  /** What the bucket keeps besides the batches. Undefined below level 18 of `metadata.version`. */
-  readonly state:
-    | { readonly log: Pick<PartitionLog, 'producerSnapshot' | 'ageNowMs'>; readonly ledMs: number }
-    | undefined;
+  /** What the bucket keeps besides the batches.  */
+  readonly state: { readonly log: Pick<PartitionLog, 'producerSnapshot' | 'ageNowMs'>; readonly ledMs: number };
   /** Called for damage that does not stop the upload. */
   readonly onDamage: (damage: DamagedRange) => void;
 }
@@ -69,12 +67,12 @@ export async function upload(remote: RemoteLog, task: UploadTask): Promise<Parti
     if (batches.length === 0 || (task.sealsOnly && !seals)) break;
     newBytes += batches.length;
     const to = splitBatches(batches).reduce((_, { header }) => batchEndOffset(header), scan.end);
-    loose.push(scan.add(batches, { ageMs: log.appendAges({ from: scan.end, to }).ageMsMin, ledMs: state?.ledMs }));
+    loose.push(scan.add(batches, { ageMs: log.appendAges({ from: scan.end, to }).ageMsMin, ledMs: state.ledMs }));
     if (seals) entries.push(...(await merged(remote, loose.splice(0), task, 'alone')));
   }
   if (scan.end === manifest.end && !task.repacks) return manifest;
   scan.agreeWith(log);
-  const producers = state && producersToUpload(state.log, scan.facts);
+  const producers = producersToUpload(state.log, scan.facts);
   entries.push(...(await merged(remote, loose, task, 'packed')));
   // When the extents in packs are rewritten, do not describe the new root by its difference from the earlier root. That
   // would keep the earlier root's pack from being deleted.
@@ -90,7 +88,7 @@ export async function upload(remote: RemoteLog, task: UploadTask): Promise<Parti
     // written at level 15 of `metadata.version` have recorded no gaps.
     wholeFrom: Math.max(manifest.wholeFrom, hasGaps ? log.endOffset : log.compactedEnd),
     ...purgesWith(manifest, log, { base: manifest.end, end: scan.end }),
-    ledMs: state?.ledMs ?? manifest.ledMs,
+    ledMs: state.ledMs,
     packedMs: task.repacks || manifest.root === undefined ? wallMs : manifest.packedMs,
   };
 }

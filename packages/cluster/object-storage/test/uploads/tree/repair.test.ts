@@ -76,9 +76,8 @@ test('repair: the disk replaces a page that has no copy, with its aborted transa
     expect([await losses(world), await world.rows({ withAborted: true })]).toEqual([[], rows]);
   }));
 
-test.each([true, false])('repair: a partly evicted extent can still be put back; level 17: %s', (hasCopies) =>
+test('repair: a partly evicted extent can still be put back', () =>
   inWorld({}, async (world) => {
-    world.hasCopies = hasCopies;
     for (let count = 0; count < 12; count++) world.append([`k${count}=${'v'.repeat(40)}`]);
     await world.upload();
     const rows = await world.rows();
@@ -87,11 +86,10 @@ test.each([true, false])('repair: a partly evicted extent can still be put back;
     world.log.advanceStartOffset(localStart);
     const putBack = lose(world, extent);
     await world.repair([ALL]);
-    expect(await losses(world)).toEqual([[extent.base, hasCopies ? localStart : extent.end]]);
+    expect(await losses(world)).toEqual([[extent.base, localStart]]);
     putBack();
     expect([await losses(world), await world.rows({ maxBytes: 10_000 })]).toEqual([[], rows]);
-  }),
-);
+  }));
 
 test('repair: no value comes back without the tombstone that the bucket has compacted away', () =>
   inWorld({}, async (world) => {
