@@ -15,13 +15,33 @@ export class Fifo<T> implements Iterable<T> {
     return this.#items[this.#head];
   }
 
+  get last(): T | undefined {
+    return this.#items.at(-1);
+  }
+
   /** Returns the item with this many before it. */
   at(index: number): T | undefined {
     return this.#items[this.#head + index];
   }
 
+  /** Returns the items from this index on. */
+  slice(start: number): T[] {
+    return this.#items.slice(this.#head + start) as T[];
+  }
+
   push(item: T): void {
     this.#items.push(item);
+  }
+
+  /** Puts an item where this many are before it. That moves only those after it. */
+  insert(index: number, item: T): void {
+    if (index === this.length) this.#items.push(item);
+    else this.#items.splice(this.#head + index, 0, item);
+  }
+
+  /** Removes and returns the last item. */
+  pop(): T | undefined {
+    return this.length === 0 ? undefined : this.#items.pop();
   }
 
   /** Puts items before the first one. Like {@link remove}, this copies the whole queue. */
@@ -55,6 +75,6 @@ export class Fifo<T> implements Iterable<T> {
 
   /** Iterates over a copy, so the queue may change meanwhile. */
   [Symbol.iterator](): Iterator<T> {
-    return (this.#items.slice(this.#head) as T[]).values();
+    return this.slice(0).values();
   }
 }

@@ -1,4 +1,4 @@
-import type { Offset } from '@moldau/base';
+import { Fifo, type Offset } from '@moldau/base';
 
 /** A produce request with acks=all that waits for the high watermark. */
 export interface WaitingAck {
@@ -9,23 +9,16 @@ export interface WaitingAck {
 }
 
 /**
- * Number of removed entries after which the array is compacted. This gives amortised constant cost without a linked
- * list.
- */
-const COMPACT_AT = 1024;
-
-/**
  * The acks=all requests of one partition, ordered by the offset that they wait for. They have no timer or promise of
  * their own: the high watermark removes them from the front, and one periodic sweep checks the deadlines. The size is
  * limited by the in-flight bytes of the producers ({@link InFlightBytes}).
  */
 export class AckQueue<T extends WaitingAck> {
-  #items: T[] = [];
-  #first = 0;
+  readonly #items = new Fifo<T>();
   #earliestDeadlineMs = Number.POSITIVE_INFINITY;
 
   get size(): number {
-    return this.#items.length - this.#first;
+    return this.#items.length;
   }
 
   /** Earliest deadline of all entries. */
@@ -37,54 +30,30 @@ export class AckQueue<T extends WaitingAck> {
   add(item: T): void {
     if (item.deadlineMs < this.#earliestDeadlineMs) this.#earliestDeadlineMs = item.deadlineMs;
     let at = this.#items.length;
-    while (at > this.#first && (this.#items[at - 1]?.requiredOffset ?? 0) > item.requiredOffset) at--;
-    if (at === this.#items.length) this.#items.push(item);
-    else this.#items.splice(at, 0, item);
+    while (at > 0 && (this.#items.at(at - 1)?.requiredOffset ?? 0) > item.requiredOffset) at--;
+    this.#items.insert(at, item);
   }
 
   /** Removes all entries that the high watermark has reached and passes them to `done`. */
   reached(highWatermark: Offset, done: (item: T) => void): void {
-    for (;;) {
-      const item = this.#items[this.#first];
-      if (item === undefined || item.requiredOffset > highWatermark) break;
-      this.#first++;
+    for (let item = this.#items.first; item && item.requiredOffset <= highWatermark; item = this.#items.first) {
+      this.#items.shift();
       done(item);
     }
-    if (this.size === 0) this.#clear();
-    else if (this.#first >= Math.max(COMPACT_AT, this.size)) this.#compact(this.#items.slice(this.#first));
+    if (this.size === 0) this.#earliestDeadlineMs = Number.POSITIVE_INFINITY;
   }
 
   /** Removes all entries whose deadline has passed and passes them to `done`. */
   expired(nowMs: number, done: (item: T) => void): void {
     if (nowMs < this.#earliestDeadlineMs) return;
-    const staying: T[] = [];
-    const leaving: T[] = [];
-    for (let at = this.#first; at < this.#items.length; at++) {
-      const item = this.#items[at];
-      if (item !== undefined) (item.deadlineMs <= nowMs ? leaving : staying).push(item);
-    }
-    this.#compact(staying);
-    this.#earliestDeadlineMs = staying.reduce(
-      (least, item) => Math.min(least, item.deadlineMs),
-      Number.POSITIVE_INFINITY,
-    );
+    const leaving = this.#items.remove(({ deadlineMs }) => deadlineMs <= nowMs);
+    this.#earliestDeadlineMs = Number.POSITIVE_INFINITY;
+    for (const { deadlineMs } of this.#items) this.#earliestDeadlineMs = Math.min(this.#earliestDeadlineMs, deadlineMs);
     for (const item of leaving) done(item);
   }
 
   /** Removes all entries and passes them to `done`, because the leadership has ended or the ISR is too small. */
   drain(done: (item: T) => void): void {
-    const leaving = this.#items.slice(this.#first);
-    this.#clear();
-    for (const item of leaving) done(item);
-  }
-
-  #clear(): void {
-    this.#compact([]);
-    this.#earliestDeadlineMs = Number.POSITIVE_INFINITY;
-  }
-
-  #compact(items: T[]): void {
-    this.#items = items;
-    this.#first = 0;
+    this.expired(Number.POSITIVE_INFINITY, done);
   }
 }

@@ -1,3 +1,4 @@
+import { Fifo } from '@moldau/base';
 import type { HostedLog } from '../partition/hosted-log.ts';
 
 /**
@@ -20,8 +21,7 @@ const SKIPPED_MAX = 16;
 export class TailCache {
   readonly #bytesMax: number;
   /** The log of each cached append, oldest first. The entry of a truncated append stands for a later one of its log. */
-  #queue: HostedLog[] = [];
-  #head = 0;
+  readonly #queue = new Fifo<HostedLog>();
   #compactAt = COMPACT_MIN;
   #bytes = 0;
   #sharedBytes = 0;
@@ -65,13 +65,12 @@ export class TailCache {
   /** Stops counting a log that moves to another data directory. */
   forget(log: HostedLog): void {
     this.#bytes -= log.memoryBytes;
-    this.#queue = this.#queue.slice(this.#head).filter((each) => each !== log);
-    this.#head = 0;
+    this.#queue.remove((each) => each === log);
   }
 
   shrink(): void {
     let passedCount = 0;
-    for (let log = this.#queue[this.#head]; log !== undefined; log = this.#queue[this.#head]) {
+    for (let log = this.#queue.first; log !== undefined; log = this.#queue.first) {
       if (isCached(log)) {
         if (this.#bytes - this.#sharedBytes <= this.#bytesMax || passedCount === SKIPPED_MAX) break;
         const freed = log.dropOldest();
@@ -81,9 +80,9 @@ export class TailCache {
           passedCount++;
         }
       }
-      this.#head++;
+      this.#queue.shift();
     }
-    if (this.#head === this.#queue.length) this.#compact();
+    if (this.#queue.length === 0) this.#compactAt = COMPACT_MIN;
   }
 
   /** Removes the entries of appends that their logs have dropped, as after a deletion, retention or compaction. */
@@ -95,8 +94,7 @@ export class TailCache {
       return isCached(log) && count <= log.memoryAppends;
     };
     // A log keeps its newest entries.
-    this.#queue = this.#queue.slice(this.#head).reverse().filter(isInMemory).reverse();
-    this.#head = 0;
+    this.#queue.unshift(this.#queue.remove().reverse().filter(isInMemory).reverse());
     this.#compactAt = Math.max(COMPACT_MIN, this.#queue.length * 2);
   }
 }

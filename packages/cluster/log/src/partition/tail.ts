@@ -1,4 +1,4 @@
-import { assert, type Offset, release } from '@moldau/base';
+import { assert, Fifo, type Offset, release } from '@moldau/base';
 import { batchEndOffset, parseBatchHeader, splitBatches } from '@moldau/records';
 import type { OffsetRange } from '../segment/aborted-transactions.ts';
 import { type AppendTimes, type Chunk, chunkOf } from '../segment/chunk.ts';
@@ -19,31 +19,14 @@ export const CHUNK_OVERHEAD_BYTES = 512;
  */
 const RELEASE_BYTES_MIN = 1024;
 
-/** The placeholder for an append that was dropped from memory. It lies below every offset. */
-const DROPPED: Chunk = {
-  baseOffset: -1,
-  endOffset: -1,
-  maxTimestamp: -Infinity,
-  firstAppendMs: Infinity,
-  lastAppendMs: -Infinity,
-  bytes: new Uint8Array(0),
-};
-
-/** When more than this many appends were dropped from memory, their placeholders are removed from the array. */
-const DROPPED_MAX = 1024;
-
 /**
  * The end of a log in memory: all batches that are not in segments yet, and the most recent ones that are. Each append
  * is one {@link Chunk}. The chunks are in order and none is missing, so only a read that starts before the first one
  * needs the segments.
  */
 export class Tail {
-  /**
-   * The appends in memory, oldest first. Those before `#head` are dropped and replaced by {@link DROPPED}, since
-   * shifting the array for each drop would cost too much.
-   */
-  #chunks: Chunk[] = [];
-  #head = 0;
+  /** The appends in memory, oldest first. */
+  #chunks = new Fifo<Chunk>();
   #bytes = 0;
 
   /** Memory of the batches, including the overhead of each append. */
@@ -53,17 +36,17 @@ export class Tail {
 
   /** The number of appends. */
   get count(): number {
-    return this.#chunks.length - this.#head;
+    return this.#chunks.length;
   }
 
   /** The offset from which all batches of the log are in memory; undefined when none is. */
   get startOffset(): Offset | undefined {
-    return this.#chunks[this.#head]?.baseOffset;
+    return this.#chunks.first?.baseOffset;
   }
 
   /** The time of the last append; -1 when the tail is empty. */
   get lastAppendMs(): number {
-    return this.#chunks.at(-1)?.lastAppendMs ?? -1;
+    return this.#chunks.last?.lastAppendMs ?? -1;
   }
 
   /** Returns the times of the appends that have offsets of this range. */
@@ -71,7 +54,11 @@ export class Tail {
     let firstAppendMs = Infinity;
     let lastAppendMs = -Infinity;
     let index = this.#indexOf(from);
-    for (let chunk = this.#chunks[index]; chunk !== undefined && chunk.baseOffset < to; chunk = this.#chunks[++index]) {
+    for (
+      let chunk = this.#chunks.at(index);
+      chunk !== undefined && chunk.baseOffset < to;
+      chunk = this.#chunks.at(++index)
+    ) {
       firstAppendMs = Math.min(firstAppendMs, chunk.firstAppendMs);
       lastAppendMs = Math.max(lastAppendMs, chunk.lastAppendMs);
     }
@@ -79,7 +66,7 @@ export class Tail {
   }
 
   push(chunk: Chunk): void {
-    const endOffset = this.#chunks.at(-1)?.endOffset ?? 0;
+    const endOffset = this.#chunks.last?.endOffset ?? 0;
     assert(chunk.baseOffset >= endOffset, 'a chunk follows the previous one', { base: chunk.baseOffset, endOffset });
     this.#chunks.push(chunk);
     this.#bytes += memoryOf(chunk);
@@ -97,7 +84,7 @@ export class Tail {
   within({ from, to }: OffsetRange, bytesMax: number): Chunk[] {
     const chunks: Chunk[] = [];
     for (let index = this.#indexOf(from), bytes = 0; bytes < bytesMax; index++) {
-      const chunk = this.#chunks[index];
+      const chunk = this.#chunks.at(index);
       if (chunk === undefined || chunk.endOffset > to) break;
       chunks.push(chunk);
       bytes += chunk.bytes.length;
@@ -110,24 +97,17 @@ export class Tail {
    * instead if they are fewer, and subtracts them from the total.
    */
   sizeFrom(offset: Offset): { readonly bytes: number; readonly memory: number } {
-    const first = Math.max(this.#head, this.#indexOf(offset));
+    const first = this.#indexOf(offset);
     const count = this.#chunks.length - first;
-    const memory =
-      count <= first - this.#head
-        ? this.#memoryIn(first, this.#chunks.length)
-        : this.#bytes - this.#memoryIn(this.#head, first);
+    const memory = count <= first ? this.#memoryIn(first, this.#chunks.length) : this.#bytes - this.#memoryIn(0, first);
     return { bytes: memory - count * CHUNK_OVERHEAD_BYTES, memory };
   }
 
   /** Drops the oldest append from memory if it ends at or below `writtenEnd`. Returns the freed bytes. */
   dropOldest(writtenEnd: Offset): number {
-    const oldest = this.#chunks[this.#head];
+    const oldest = this.#chunks.first;
     if (oldest === undefined || oldest.endOffset > writtenEnd) return 0;
-    this.#chunks[this.#head++] = DROPPED;
-    if (this.#head > Math.max(DROPPED_MAX, this.count) || this.#head === this.#chunks.length) {
-      this.#chunks = this.#chunks.slice(this.#head);
-      this.#head = 0;
-    }
+    this.#chunks.shift();
     const memory = memoryOf(oldest);
     this.#bytes -= memory;
     oldest.isDropped = true;
@@ -140,8 +120,8 @@ export class Tail {
    * it. Returns undefined when the offset lies before the batches in memory.
    */
   boundary(offset: Offset): Offset | undefined {
-    const chunk = this.#chunks.findLast((each) => each.baseOffset <= offset);
-    if (chunk === undefined || chunk === DROPPED) return undefined;
+    const chunk = this.#chunks.slice(0).findLast((each) => each.baseOffset <= offset);
+    if (chunk === undefined) return undefined;
     if (chunk.endOffset <= offset) return offset;
     return batchAtOrAfter(chunk, offset)?.baseBelow ?? offset;
   }
@@ -149,20 +129,18 @@ export class Tail {
   /** Drops the batches that end after the boundary. Returns the freed bytes. */
   truncateTo(boundary: Offset): number {
     const before = this.#bytes;
-    for (let last = this.#chunks.at(-1); last !== undefined && last.endOffset > boundary; last = this.#chunks.at(-1)) {
+    for (let last = this.#chunks.last; last !== undefined && last.endOffset > boundary; last = this.#chunks.last) {
       this.#chunks.pop();
       this.#bytes -= memoryOf(last);
       const kept = splitBatches(last.bytes).filter(({ header }) => batchEndOffset(header) <= boundary);
       if (kept.length > 0) this.push(chunkOf(last.bytes, kept, last));
     }
-    if (this.#head === this.#chunks.length) this.clear();
     return before - this.#bytes;
   }
 
   clear(): number {
     const freed = this.#bytes;
-    this.#chunks = [];
-    this.#head = 0;
+    this.#chunks = new Fifo();
     this.#bytes = 0;
     return freed;
   }
@@ -177,8 +155,8 @@ export class Tail {
     let bytes = 0;
     let nextOffset = from;
     let index = this.#indexOf(from);
-    const appendMsMax = (this.#chunks[index]?.firstAppendMs ?? 0) + (limits.spanMsMax ?? Infinity);
-    for (let chunk = this.#chunks[index]; chunk !== undefined; chunk = this.#chunks[++index]) {
+    const appendMsMax = (this.#chunks.at(index)?.firstAppendMs ?? 0) + (limits.spanMsMax ?? Infinity);
+    for (let chunk = this.#chunks.at(index); chunk !== undefined; chunk = this.#chunks.at(++index)) {
       if (bytes > 0 && chunk.lastAppendMs > appendMsMax) break;
       const room = limits.maxBytes - bytes;
       if (chunk.baseOffset >= from && chunk.endOffset <= limits.end && chunk.bytes.length <= room) {
@@ -213,8 +191,8 @@ export class Tail {
   }
 
   #memoryIn(start: number, end: number): number {
-    let memory = 0;
-    for (let index = start; index < end; index++) memory += memoryOf(this.#chunks[index] ?? DROPPED);
+    let memory = (end - start) * CHUNK_OVERHEAD_BYTES;
+    for (let index = start; index < end; index++) memory += this.#chunks.at(index)?.bytes.length ?? 0;
     return memory;
   }
 
@@ -224,7 +202,7 @@ export class Tail {
     let high = this.#chunks.length;
     while (low < high) {
       const middle = (low + high) >>> 1;
-      if ((this.#chunks[middle]?.endOffset ?? 0) > offset) high = middle;
+      if ((this.#chunks.at(middle)?.endOffset ?? 0) > offset) high = middle;
       else low = middle + 1;
     }
     return low;
