@@ -10,8 +10,8 @@ import { type Json, JsonError, parseJson } from './parse-json.ts';
 export interface JsonReadings {
   /** With numbers, if they would be written with the same digits again. Otherwise the place of one that would not. */
   readonly withNumbers: Json<number> | JsonError;
-  /** With a bigint for each integer beyond 2^53. Undefined if the text has no large number. */
-  readonly withBigints?: Json<number | bigint> | JsonError;
+  /** Reads the text again, with a bigint for each integer beyond 2^53. Undefined if the text has no large number. */
+  readonly readWithBigints?: () => Json<number | bigint> | JsonError;
 }
 
 /** @throws JsonError if the text is not JSON */
@@ -25,10 +25,11 @@ export function parseJsonReadings(text: string): JsonReadings {
   }
   return {
     withNumbers: parseLarge(text, (literal, double) => (isSameDecimal(literal, String(double)) ? double : undefined)),
-    withBigints: parseLarge(text, (literal) => {
-      const whole = /^(-?\d+)(?:\.0+)?$/.exec(literal)?.[1];
-      return whole === undefined ? undefined : BigInt(whole);
-    }),
+    readWithBigints: () =>
+      parseLarge(text, (literal) => {
+        const whole = /^(-?\d+)(?:\.0+)?$/.exec(literal)?.[1];
+        return whole === undefined ? undefined : BigInt(whole);
+      }),
   };
 }
 

@@ -11,10 +11,11 @@ type Outcome<Output> = Validated<Output> | Promise<Validated<Output>>;
  */
 export function validateExactly<Output>(
   schema: StandardSchema<unknown, Output>,
-  { withNumbers, withBigints }: JsonReadings,
+  { withNumbers, readWithBigints }: JsonReadings,
   field: FieldPlace,
 ): Outcome<Output> {
-  if (withBigints === undefined) return validate(schema, withNumbers, field);
+  if (readWithBigints === undefined) return validate(schema, withNumbers, field);
+  const withBigints = readWithBigints();
   if (withBigints instanceof JsonError)
     return badField(field, `has a number at ${withBigints.place} that is too large to keep its digits`);
   if (withNumbers instanceof JsonError) return validate(schema, withBigints, field);
