@@ -44,6 +44,7 @@ export class History {
   /** The fetch that began a download may have ended. The next one must learn of the damage without another. */
   #damage: { readonly from: Offset; readonly endMs: number; readonly error: RequestError } | undefined;
   #deletionCount = 0;
+  #announcedLoss: { readonly offset: Offset; readonly epoch: LeaderEpoch } | undefined;
   /** The offsets of running downloads, and the ranges of the latest ones. Most partitions never need them. */
   #downloading: Set<Offset> | undefined;
   #cached: readonly { readonly from: Offset; readonly end: Offset }[] | undefined;
@@ -105,7 +106,8 @@ export class History {
   /** How far the records that clients see lack tombstones, markers and finished jobs. */
   get purge(): Purge {
     const { purgeOffset, cleanOffset, startOffset, bounds, lineage, config } = this.#log;
-    const { lossOffset } = lineage;
+    const announced = this.#announcedLoss?.epoch === this.#log.epochs.latest ? this.#announcedLoss.offset : 0;
+    const lossOffset = Math.max(lineage.lossOffset, announced);
     const isThinned = lossOffset > 0 && config.compaction === undefined;
     if (bounds === undefined) return { purgeOffset, cleanOffset, lossOffset, isThinned };
     const inBucket = this.#manifest?.purgeOffset ?? 0;
@@ -113,10 +115,18 @@ export class History {
     const cleanInBoth = Math.min(Math.max(cleanOffset, startOffset), Math.max(bounds.cleanableEnd, inBucket));
     return {
       purgeOffset: Math.max(purgeOffset, Math.min(inBucket, startOffset)),
-      cleanOffset: Math.max(purgeOffset, lossOffset, cleanInBoth),
+      cleanOffset: Math.max(purgeOffset, lineage.lossOffset, cleanInBoth),
       lossOffset: Math.max(lossOffset, Math.min(this.#manifest?.lossOffset ?? 0, startOffset)),
       isThinned,
     };
+  }
+
+  /**
+   * Tells consumers the loss offset of a mirror's source, until the leader changes. The log stores it only when it has
+   * reached it. A consumer that had begun to read before would take that for a new loss.
+   */
+  announceLoss(offset: Offset): void {
+    this.#announcedLoss = { offset, epoch: this.#log.epochs.latest };
   }
 
   get memoryStart(): Offset {

@@ -1,4 +1,5 @@
 import { present } from '@moldau/base';
+import { string } from '@moldau/client';
 import { listOffsets, partsOf } from '@moldau/client/parts';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { Subscription } from '../../src/cluster/batch-reader.ts';
@@ -211,6 +212,23 @@ describe('a source that has dropped tombstones and markers', () => {
       await caughtUp(world);
       const [end] = await listOffsets(partsOf(west.client), [{ topic: 't', partition: 0, timestamp: -1 }], CALL);
       expect(end?.purge).toMatchObject({ purgeOffset: 5, lossOffset: 3 });
+    }));
+
+  test('a consumer that follows a copy while it is filled has missed nothing', () =>
+    MirrorWorld.run({}, async (world) => {
+      const { east, west } = world;
+      await createLedger(world);
+      // More than one request of the copier takes.
+      const keys = [...'abcdefgh'];
+      await put(east, ...keys.map((key) => `${key}=${'x'.repeat(700_000)}`), 'bob=1', 'bob');
+      await age(world, east, 4);
+      await world.link({ bytesPerSecondMax: 1_000_000 });
+      world.copier();
+      await world.until('the copy exists', async () => (await west.admin.listTopics()).includes('t'));
+      await using consumer = west.client.consumer({ assignments: [{ topic: 't', from: 'earliest' }], key: string() });
+      const seen: (string | null)[] = [];
+      for await (const { key } of consumer) if (seen.push(key) > keys.length) break;
+      expect(seen).toEqual([...keys, 'tick']);
     }));
 
   test('a late failback from a source that does not tell is judged by time', () =>

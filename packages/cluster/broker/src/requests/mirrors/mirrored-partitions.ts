@@ -73,7 +73,10 @@ export async function appendMirrored(
     await inTime(context, partition, deleting);
     return await appendMirrored(context, access, request);
   }
-  if (batches.length > 0) enforceAppended(partition.appendMirrored({ bytes, batches }, leader));
+  if (batches.length > 0) {
+    partition.history.announceLoss(lossOffset);
+    enforceAppended(partition.appendMirrored({ bytes, batches }, leader));
+  }
   counters.bytesIn += bytes.length;
   for (const { header } of batches) counters.messagesIn += header.recordCount;
   const { endOffset } = log;
@@ -95,6 +98,8 @@ export async function promoteMirrored(
 ): Promise<Response> {
   const partition = writablePartition(context, access, at, 'stopped');
   const { log, leader } = partition;
+  // The offsets that the copy has not reached get other records.
+  partition.history.announceLoss(0);
   for (const { producerId, producerEpoch, coordinatorEpoch, transactionStart } of log.producers) {
     if (transactionStart < 0) continue;
     const abort = { outcome: 'abort', coordinatorEpoch: Math.max(coordinatorEpoch, 0), raisesEpoch: false } as const;

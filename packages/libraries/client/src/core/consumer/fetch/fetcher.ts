@@ -454,8 +454,10 @@ export class Fetcher {
     // A reader that was put at the start of the log has nothing that a tombstone could delete.
     if (reader.receiveEpoch < 0 && reader.receiveOffset <= logStartOffset) reader.cleanOffset = undefined;
     const { topic, partition, receiveOffset: offset, cleanOffset } = reader;
-    if (continuesHistory({ position: offset, cleanOffset }, { ...purge, purgeOffset: purge.lossOffset })) {
-      reader.cleanOffset = cleanOffsetAfterRead(reader, purge);
+    // The values went before their tombstones. A mirror's copy that is being filled tells only its loss offset in advance.
+    const source = { purgeOffset: purge.lossOffset, cleanOffset: Math.max(purge.cleanOffset, purge.lossOffset) };
+    if (continuesHistory({ position: offset, cleanOffset }, source)) {
+      reader.cleanOffset = cleanOffsetAfterRead(reader, source);
       return true;
     }
     const missed = purge.isThinned ? jobsMissed : deletionsMissed;
