@@ -3,7 +3,7 @@
  * command the user `bob`. A Connect worker has stored the stopped connector below, and has encrypted its secrets.
  * The compacted topic `prices` has dropped a tombstone that the group `readers` has not read.
  */
-import { mkdirSync, writeFileSync } from 'node:fs';
+import { writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { createClient, MissedDeletionsError } from '@moldau/client';
 import { startWorker } from '@moldau/connect';
@@ -11,10 +11,9 @@ import { CONNECTORS_ENTRY_FILE } from '@moldau/connectors';
 import { freePort } from '@moldau/harness';
 import { expect, onTestFinished, test } from 'vitest';
 import { moldau } from '../support/command.ts';
-import { step } from '../support/installed.ts';
 import { combined, LoneNodes } from '../support/lone-nodes.ts';
+import { unpack } from './samples.ts';
 
-const ARCHIVE = path.join(import.meta.dirname, 'samples/level-19/node.tar.gz');
 const CONNECTOR = {
   name: 'hook',
   'connector.class': 'HttpSink',
@@ -26,9 +25,7 @@ const CONNECTOR = {
 test('stored node: a directory of level 19 opens with its loss offsets, owners of users and encrypted passwords', async () => {
   const nodes = new LoneNodes();
   onTestFinished(() => nodes.close());
-  const directory = path.join(nodes.root, 'stored');
-  mkdirSync(directory);
-  await step('tar', ['-x', '-z', '-f', ARCHIVE, '-C', directory]);
+  const directory = await unpack('level-19', path.join(nodes.root, 'stored'));
   const { grpc } = await nodes.untilReady('stored', nodes.start('stored', combined(await freePort(), directory)));
 
   await using client = createClient({ bootstrap: [grpc] });

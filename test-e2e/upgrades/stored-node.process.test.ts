@@ -1,6 +1,5 @@
-import { cpSync, existsSync, rmSync } from 'node:fs';
+import { existsSync, rmSync } from 'node:fs';
 import path from 'node:path';
-import { pathToFileURL } from 'node:url';
 import { CopyHistory, createClient } from '@moldau/client';
 import { freePort } from '@moldau/harness';
 import { startRegistry } from '@moldau/registry';
@@ -10,6 +9,7 @@ import { beforeEach, expect, test, vi } from 'vitest';
 import { moldau } from '../support/command.ts';
 import { combined, LoneNodes } from '../support/lone-nodes.ts';
 import { START_TIMEOUT_MS, until } from '../support/until.ts';
+import { bucketOf, unpack } from './samples.ts';
 
 let nodes: LoneNodes;
 // The nodes of earlier cases would keep using the processor.
@@ -20,8 +20,7 @@ beforeEach(() => {
 
 // The sample is the directory of a node with both roles, after `user create`, `topic create`, `acl create` and `produce`.
 test('stored node: a directory of level 7 opens with its user, ACLs and log', async () => {
-  const directory = path.join(nodes.root, 'stored');
-  cpSync(path.join(import.meta.dirname, 'samples/level-7'), directory, { recursive: true });
+  const directory = await unpack('level-7', path.join(nodes.root, 'stored'));
   const node = nodes.start('stored', {
     ...combined(await freePort(), directory),
     'authorizer.class.name': 'StandardAuthorizer',
@@ -40,8 +39,7 @@ test('stored node: a directory of level 7 opens with its user, ACLs and log', as
 
 // The sample is such a directory after a mirror of `prices`, a failover of a mirror of `orders`, a cordon and `may-stop`.
 test('stored node: a directory of level 8 opens with its mirrors, producer reset and cordon', async () => {
-  const directory = path.join(nodes.root, 'mirrored');
-  cpSync(path.join(import.meta.dirname, 'samples/level-8'), directory, { recursive: true });
+  const directory = await unpack('level-8', path.join(nodes.root, 'mirrored'));
   const { grpc } = await nodes.untilReady('mirrored', nodes.start('mirrored', combined(await freePort(), directory)));
   await using client = createClient({ bootstrap: [grpc] });
   expect((await client.admin().describeCluster()).brokers).toMatchObject([{ cordoned: true }]);
@@ -54,8 +52,7 @@ test('stored node: a directory of level 8 opens with its mirrors, producer reset
 
 // The sample is such a directory after `topic create` with `confluent.value.schema.validation=true`.
 test('stored node: a directory of level 9 opens with its validating topic and its timeline', async () => {
-  const directory = path.join(nodes.root, 'validating');
-  cpSync(path.join(import.meta.dirname, 'samples/level-9'), directory, { recursive: true });
+  const directory = await unpack('level-9', path.join(nodes.root, 'validating'));
   const node = nodes.start('validating', combined(await freePort(), directory));
   await using client = createClient({ bootstrap: [(await nodes.untilReady('validating', node)).grpc] });
   await expect(client.producer().send('orders', { value: null })).rejects.toThrow('orders validates records');
@@ -67,8 +64,7 @@ test('stored node: a directory of level 9 opens with its validating topic and it
 
 // The sample is such a directory after `topic create`, `produce`, and changes of these configs.
 test('stored node: a directory of level 10 opens with the configs of that level', async () => {
-  const directory = path.join(nodes.root, 'tuned');
-  cpSync(path.join(import.meta.dirname, 'samples/level-10'), directory, { recursive: true });
+  const directory = await unpack('level-10', path.join(nodes.root, 'tuned'));
   const { grpc } = await nodes.untilReady('tuned', nodes.start('tuned', combined(await freePort(), directory)));
   await using client = createClient({ bootstrap: [grpc] });
   const described = await client.admin().describeConfigs([
@@ -89,8 +85,7 @@ test('stored node: a directory of level 10 opens with the configs of that level'
 
 // The sample is such a directory after `topic create` with two partitions, a record into the first, a checkpoint and a kill.
 test('stored node: a directory of level 11 opens with a partition in the shared file and an empty one', async () => {
-  const directory = path.join(nodes.root, 'shared');
-  cpSync(path.join(import.meta.dirname, 'samples/level-11'), directory, { recursive: true });
+  const directory = await unpack('level-11', path.join(nodes.root, 'shared'));
   const { grpc } = await nodes.untilReady('shared', nodes.start('shared', combined(await freePort(), directory)));
   await using client = createClient({ bootstrap: [grpc] });
   expect(await client.producer().send('orders', { value: null, partition: 1 })).toMatchObject({ offset: 0n });
@@ -99,12 +94,9 @@ test('stored node: a directory of level 11 opens with a partition in the shared 
 
 // The sample is such a directory after four jobs: delayed until 2200, done, delayed until 2201, and given up.
 test('stored node: a directory of level 12 opens with its delayed run and its totals', async () => {
-  const directory = path.join(nodes.root, 'queue');
-  cpSync(path.join(import.meta.dirname, 'samples/level-12'), directory, { recursive: true });
+  const directory = await unpack('level-12', path.join(nodes.root, 'queue'));
   const { grpc } = await nodes.untilReady('queue', nodes.start('queue', combined(await freePort(), directory)));
   await using client = createClient({ bootstrap: [grpc] });
-  await expect(client.worker('mails', { group: 'mailers' }, () => undefined).ready).rejects.toThrow('level 17');
-  await client.admin().updateFeatures('metadata.version', 18);
   const offsets: bigint[] = [];
   const worker = client.worker('mails', { group: 'mailers' }, ({ offset }) => offsets.push(offset));
   await client.producer().send('mails', { value: null });
@@ -116,8 +108,7 @@ test('stored node: a directory of level 12 opens with its delayed run and its to
 
 // The sample is such a directory after `topic create` with the validation of values and of formats.
 test('stored node: a directory of level 13 opens, and its topic checks formats as long as it asks for that', async () => {
-  const directory = path.join(nodes.root, 'formats');
-  cpSync(path.join(import.meta.dirname, 'samples/level-13'), directory, { recursive: true });
+  const directory = await unpack('level-13', path.join(nodes.root, 'formats'));
   const port = await freePort(2);
   const listen = `127.0.0.1:${port + 1}`;
   const settings = { ...combined(port, directory), 'confluent.schema.registry.url': `http://${listen}` };
@@ -141,8 +132,7 @@ test('stored node: a directory of level 13 opens, and its topic checks formats a
 
 // The sample is such a directory after `produce` and `broker drain-directory`, without the drained data directory.
 test('stored node: a directory of level 14 opens with a replica that has moved, and misses no disk', async () => {
-  const directory = path.join(nodes.root, 'drained');
-  cpSync(path.join(import.meta.dirname, 'samples/level-14'), directory, { recursive: true });
+  const directory = await unpack('level-14', path.join(nodes.root, 'drained'));
   const { grpc } = await nodes.untilReady('drained', nodes.start('drained', combined(await freePort(), directory)));
   await using client = createClient({ bootstrap: [grpc] });
   expect(await client.admin().describeLogDirs(1)).toMatchObject([{ problem: '' }]);
@@ -152,8 +142,7 @@ test('stored node: a directory of level 14 opens with a replica that has moved, 
 // The sample is such a directory with its bucket, after a plain, an aborted and a committed record have left the disk.
 test('stored node: a directory of level 15 reads its bucket, also without its logs, and a copy of it saves nothing', async () => {
   const start = (name: string) => startWithBucket(name, 'tiered');
-  for (const name of ['tiered', 'copied'])
-    cpSync(path.join(import.meta.dirname, 'samples/level-15'), path.join(nodes.root, name), { recursive: true });
+  for (const name of ['tiered', 'copied']) await unpack('level-15', path.join(nodes.root, name));
 
   // Without logs, the node needs the stored cluster manifest.
   for (const folder of ['log', 'metadata']) rmSync(path.join(nodes.root, 'tiered', folder), { recursive: true });
@@ -171,7 +160,7 @@ test('stored node: a directory of level 15 reads its bucket, also without its lo
 
 // The sample is such a directory with its bucket. Its point has a group, an open transaction, and a topic that was then deleted.
 test('stored node: a directory of level 16 undeletes its topic, and a new node restores its point', async () => {
-  cpSync(path.join(import.meta.dirname, 'samples/level-16'), path.join(nodes.root, 'saved'), { recursive: true });
+  await unpack('level-16', path.join(nodes.root, 'saved'));
   const [saved, fresh] = [await startWithBucket('saved', 'saved'), await startWithBucket('fresh', 'saved')];
   await using old = createClient({ bootstrap: [saved.grpc] });
   const [store] = await old.admin().listBackups();
@@ -188,7 +177,7 @@ test('stored node: a directory of level 16 undeletes its topic, and a new node r
 // The sample is such a directory with its bucket, after a scrub. Both topics have lost their first record from the disk.
 // `orders` had an ACL, a group at offset 1 and a share group at its end, and was then deleted.
 test('stored node: a directory of level 17 undeletes its topic with the offsets of groups', async () => {
-  cpSync(path.join(import.meta.dirname, 'samples/level-17'), path.join(nodes.root, 'whole'), { recursive: true });
+  await unpack('level-17', path.join(nodes.root, 'whole'));
   const whole = await startWithBucket('whole', 'whole');
   await using old = createClient({ bootstrap: [whole.grpc] });
   expect(await old.admin().undeleteTopic({ name: 'orders' })).toMatchObject({ hasGroupOffsets: true });
@@ -206,10 +195,9 @@ test.each(['0000000001-7I19Zb-bJz1S1qfug0QOTQ', '0000000001-Jo6TWir9IaxXh9NnALfr
   'stored node: a point of level 17 is restored without the object %s',
   async (lost) => {
     const storeId = 'jhu3r2dWEru5mObt4rh9nQ';
-    const bucket = path.join(nodes.root, lost, 'bucket');
-    cpSync(path.join(import.meta.dirname, 'samples/level-17/bucket'), bucket, { recursive: true });
-    rmSync(path.join(bucket, storeId, 'objects', lost));
-    const { grpc } = await startWithBucket(lost, lost);
+    const old = await unpack('level-17', path.join(nodes.root, 'old'));
+    rmSync(path.join(old, 'bucket', storeId, 'objects', lost));
+    const { grpc } = await startWithBucket('fresh', 'old');
     await using client = createClient({ bootstrap: [grpc] });
     await client.admin().restoreBackup({ storeId, pointId: 'fb34b527458d' });
     await until('the restore is done', async () => (await client.admin().describeRestore())?.isDone === true);
@@ -219,8 +207,7 @@ test.each(['0000000001-7I19Zb-bJz1S1qfug0QOTQ', '0000000001-Jo6TWir9IaxXh9NnALfr
 
 // The sample is such a directory with a compacted topic, which has dropped the tombstone at offset 2.
 test('stored node: a directory of level 18 knows how far it has dropped tombstones', async () => {
-  const directory = path.join(nodes.root, 'purged');
-  cpSync(path.join(import.meta.dirname, 'samples/level-18'), directory, { recursive: true });
+  const directory = await unpack('level-18', path.join(nodes.root, 'purged'));
   const { grpc } = await nodes.untilReady('purged', nodes.start('purged', combined(await freePort(), directory)));
   expect(await read(grpc)).toMatch(/^kept\n(tick\n)+$/);
   await using client = createClient({ bootstrap: [grpc] });
@@ -234,9 +221,7 @@ test('stored node: a directory of level 18 knows how far it has dropped tombston
 async function startWithBucket(name: string, owner: string) {
   const node = nodes.start(name, {
     ...combined(await freePort(), path.join(nodes.root, name)),
-    'remote.log.storage.system.enable': 'true',
-    'remote.log.storage.url': pathToFileURL(path.join(nodes.root, owner, 'bucket')).href,
-    'remote.log.storage.secrets': 'the-public-secret-of-the-stored-sample',
+    ...bucketOf(path.join(nodes.root, owner)),
   });
   return { node, ...(await nodes.untilReady(name, node)) };
 }
@@ -246,10 +231,9 @@ async function read(grpc: string): Promise<string> {
 }
 
 test.each(sampled([7, 17, 11, 8, 9, 10, 12, 13, 14, 15, 16, 18], 3))(
-  'stored node: a directory of level %i gets its lost quorum back, at that level',
+  'stored node: a directory of level %i gets its lost quorum back, and is converted',
   async (level) => {
-    const directory = path.join(nodes.root, 'lost');
-    cpSync(path.join(import.meta.dirname, `samples/level-${level}`), directory, { recursive: true });
+    const directory = await unpack(`level-${level}`, path.join(nodes.root, 'lost'));
     rmSync(path.join(directory, 'quorum'), { recursive: true });
     const settings = { ...combined(await freePort(), directory), 'metadata.log.dir': directory };
     const sets = Object.entries(settings).flatMap(([name, value]) => ['--set', `${name}=${value}`]);
@@ -263,9 +247,7 @@ test.each(sampled([7, 17, 11, 8, 9, 10, 12, 13, 14, 15, 16, 18], 3))(
       const partitions = (await client.admin().describeTopics([])).flatMap((topic) => topic.partitions);
       return partitions.length > 0 && partitions.every(({ leaderId }) => leaderId === 1);
     });
-    expect(await (await fetch(`http://${admin}/version`)).text()).toMatch(
-      new RegExp(`metadata.version\\D+${level}\\b`),
-    );
+    expect(await (await fetch(`http://${admin}/version`)).text()).toContain('metadata.version 18,');
     if (level === 11) expect(await read(grpc)).toBe('kept\n');
   },
 );
