@@ -2,7 +2,7 @@
 import { X509Certificate } from 'node:crypto';
 import { renewCertificates } from '@moldau/cli/authority';
 import { expect, test, vi } from 'vitest';
-import { LEVEL_9_COMMIT } from '../support/old-version.ts';
+import { LEVEL_18_COMMIT } from '../support/old-version.ts';
 import { absentControllers } from './absences.ts';
 import { chaosTests, SIDECAR } from './chaos-tests.ts';
 import { eventually, WAIT_SECONDS } from './cluster/eventually.ts';
@@ -192,13 +192,13 @@ test('shards: each pod grows into a unit, a deleted one comes back, and a rollba
   expect(await release.list('broker', 'list')).toHaveLength(3);
 });
 
-test(`upgrade: from the chart and the image of ${LEVEL_9_COMMIT}, controllers first, and a rollback`, async () => {
-  const { release, underLoad, upgrade } = await fresh({}, { commit: LEVEL_9_COMMIT });
+test(`upgrade: from the chart and the image of ${LEVEL_18_COMMIT}, controllers first, and a rollback`, async () => {
+  const { release, underLoad, upgrade } = await fresh({}, { commit: LEVEL_18_COMMIT });
   const old = async (): Promise<string[]> =>
     (await release.nodes()).flatMap(({ metadata, spec }) =>
-      spec.containers[0]?.image.endsWith(LEVEL_9_COMMIT) ? metadata.name : [],
+      spec.containers[0]?.image.endsWith(LEVEL_18_COMMIT) ? metadata.name : [],
     );
-  await underLoad(`upgrade from ${LEVEL_9_COMMIT}`, async () => {
+  await underLoad(`upgrade from ${LEVEL_18_COMMIT}`, async () => {
     // An old broker would not start with a setting that it does not know.
     await upgrade({ brokers: { updatePartition: 1000, settings: { 'of.a.later.version': 1 } } });
     await release.kubectl('delete', 'pod', 'moldau-broker-0', TIMEOUT);
@@ -207,7 +207,7 @@ test(`upgrade: from the chart and the image of ${LEVEL_9_COMMIT}, controllers fi
     await upgrade();
   });
   expect(await old()).toEqual([]);
-  await underLoad(`rollback to ${LEVEL_9_COMMIT}`, () => release.helm('rollback', 'moldau', '1', TIMEOUT));
+  await underLoad(`rollback to ${LEVEL_18_COMMIT}`, () => release.helm('rollback', 'moldau', '1', TIMEOUT));
   expect(await old()).toHaveLength(6);
 });
 

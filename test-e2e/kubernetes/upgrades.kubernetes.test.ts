@@ -1,7 +1,7 @@
 /** New sizes and versions of a release, and the way back, under load. Each test can run alone. */
 
 import { describe, expect, test } from 'vitest';
-import { LEVEL_17_COMMIT } from '../support/old-version.ts';
+import { LEVEL_18_COMMIT } from '../support/old-version.ts';
 import { sampled } from '../support/tier.ts';
 import { eventually } from './cluster/eventually.ts';
 import { BROKERS, detachVolume, evict, expectReplicasOn } from './node-pods.ts';
@@ -36,10 +36,10 @@ describe.each(sampled(TOOLS, TOOLS.length))('through %s', (name, tool) => {
     expect(await release.processes()).toEqual(before);
   });
 
-  test(`upgrade: a release of ${LEVEL_17_COMMIT} waits for a broker that is down, and returns to its image`, async () => {
-    const { release, load, underLoad, upgrade } = await fresh({}, { tool, commit: LEVEL_17_COMMIT });
+  test(`upgrade: a release of ${LEVEL_18_COMMIT} waits for a broker that is down, and returns to its image`, async () => {
+    const { release, load, underLoad, upgrade } = await fresh({}, { tool, commit: LEVEL_18_COMMIT });
     const others = (await release.processes()).slice(1, 3);
-    await underLoad(`${name}: upgrade from ${LEVEL_17_COMMIT} while a broker is down`, async () => {
+    await underLoad(`${name}: upgrade from ${LEVEL_18_COMMIT} while a broker is down`, async () => {
       const attach = await detachVolume(release, 'moldau-broker-0');
       const watch = async (): Promise<void> => {
         await eventually(
@@ -58,8 +58,8 @@ describe.each(sampled(TOOLS, TOOLS.length))('through %s', (name, tool) => {
       await Promise.all([upgrade(), watch()]);
     });
     expect(await oldPods(release)).toEqual([]);
-    const { image } = await release.cluster.load(LEVEL_17_COMMIT);
-    await underLoad(`${name}: back to the image of ${LEVEL_17_COMMIT}`, () => upgrade({ image }));
+    const { image } = await release.cluster.load(LEVEL_18_COMMIT);
+    await underLoad(`${name}: back to the image of ${LEVEL_18_COMMIT}`, () => upgrade({ image }));
     expect(await oldPods(release)).toHaveLength(6);
     const byAge = (await release.nodes())
       .map(({ metadata }) => metadata)
@@ -74,26 +74,26 @@ describe.each(sampled(TOOLS, TOOLS.length))('through %s', (name, tool) => {
 });
 
 test('level: the status asks for the raise, and after it the old image is refused before a pod stops', async () => {
-  const { release, underLoad, upgrade } = await fresh({}, { commit: LEVEL_17_COMMIT });
+  const { release, underLoad, upgrade } = await fresh({}, { commit: LEVEL_18_COMMIT });
   const raise = 'moldau cluster metadata-version raise';
   const paste = (line: string) => release.kubectl('exec', 'deploy/moldau-admin', '--', 'sh', '-c', `${line} 2>&1`);
   expect(await upgrade()).toContain(raise);
   await release.settle();
-  await release.untilStatus('message', new RegExp(`level 17, and all nodes support 19: .* ${raise}$`));
+  await release.untilStatus('message', new RegExp(`level 18, and all nodes support 19: .* ${raise}$`));
   expect(await paste('moldau cluster metadata-version')).toContain(`to raise it to 19: ${raise}`);
   const before = await release.processes();
-  const { image } = await release.cluster.load(LEVEL_17_COMMIT);
+  const { image } = await release.cluster.load(LEVEL_18_COMMIT);
   await underLoad('the raise, and a refused way back', async () => {
     await paste(`${raise} --yes`);
     await release.untilStatus('metadataVersion', /^19$/);
     await release.untilStatus('message', /declare them$/);
-    await expect(upgrade({ image })).rejects.toThrow('level 19, and this image supports only up to 17');
+    await expect(upgrade({ image })).rejects.toThrow('level 19, and this image supports only up to 18');
   });
   expect(await release.processes()).toEqual(before);
 });
 
 async function oldPods(release: Release): Promise<string[]> {
   return (await release.nodes()).flatMap(({ metadata, spec }) =>
-    spec.containers[0]?.image.endsWith(LEVEL_17_COMMIT) ? metadata.name : [],
+    spec.containers[0]?.image.endsWith(LEVEL_18_COMMIT) ? metadata.name : [],
   );
 }

@@ -1,4 +1,4 @@
-/** The calls of the cluster. They use only what the client and the command of version 0.2.0 have. */
+/** The calls of the cluster. They use only what the client and the command of version 0.3.0 have, whose image may still run the operator. */
 import type { Admin, Client, FeaturesDescription } from '@moldau/client';
 import { Addresses } from './addresses.mts';
 import type { ClusterStep, ClusterView } from './view.mts';
@@ -36,7 +36,7 @@ export class Cluster {
       const admin = this.#admin();
       const quorum = await admin.describeQuorum(LOOK);
       if (quorum.leaderId < 0) throw new Error('no controller is active');
-      // Version 0.1.0 lacks this call, and no step depends on it. It waits a second for a silent controller.
+      // No step depends on this call. It waits a second for a silent controller.
       const [features] = await Promise.allSettled([admin.describeFeatures(LOOK)]);
       const levels = features.status === 'fulfilled' ? levelsOf(features.value) : undefined;
       // In this order, the topics have all replicas that a broker got before its cordon.

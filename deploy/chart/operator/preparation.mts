@@ -9,15 +9,22 @@ export interface Wanted extends Declared {
   readonly isOnDelete: boolean;
 }
 
-/** Whether the rendering ends nodes or lets Kubernetes replace them, and who can agree to that. */
-export function consentFor(set: StatefulSet, wanted: Wanted): 'needless' | 'of-operator' | 'impossible' {
-  const declared = declaredIn(set);
-  if (declared === undefined)
-    return wanted.replicas < set.spec.replicas && wanted.confirmScaleIn !== wanted.replicas ? 'impossible' : 'needless';
-  if (isPartial(wanted) && wanted.checksum !== declared.checksum) return 'of-operator';
-  return wanted.replicas < Math.max(set.spec.replicas, declared.replicas) || wanted.shards < declared.shards
-    ? 'of-operator'
-    : 'needless';
+/** The lowest level of metadata.version from which nodes can be replaced one at a time. */
+const ROLLING_LEVEL_MIN = 18;
+
+/** Whether the rendering ends nodes or lets Kubernetes replace them, to which the operator must agree. */
+export function needsConsent(set: StatefulSet, wanted: Wanted): boolean {
+  const declared = declaredIn(set) ?? wanted;
+  if (isPartial(wanted) && wanted.checksum !== declared.checksum) return true;
+  return wanted.replicas < Math.max(set.spec.replicas, declared.replicas) || wanted.shards < declared.shards;
+}
+
+/** Refuses a release of a chart before 0.3.0, which declares nothing, and has no operator that could tell its level. */
+export function judgeChart(set: StatefulSet): Verdict | undefined {
+  if (declaredIn(set) !== undefined) return undefined;
+  return refused(
+    `${set.metadata.name} is from a chart before 0.3.0, and its nodes cannot run beside those of this version: first upgrade to the chart and the image of 0.3.0, and run moldau cluster metadata-version raise`,
+  );
 }
 
 /** Refuses other ids than the volumes have, and the end of an address at which the running nodes reach each other. */
@@ -37,8 +44,12 @@ export function judgePlace(set: StatefulSet, wanted: Declared): Verdict | undefi
   return undefined;
 }
 
-/** Refuses an image whose nodes could not read the metadata of the cluster. */
+/** Refuses an image whose nodes could not serve at the level of the cluster. */
 export function judgeLevel({ inForce, ofImage }: Readonly<Record<'inForce' | 'ofImage', number>>): Verdict | undefined {
+  if (inForce < ROLLING_LEVEL_MIN)
+    return refused(
+      `the cluster has metadata.version at level ${inForce}, and a rolling upgrade needs level ${ROLLING_LEVEL_MIN}: with the chart and the image of 0.3.0, first run moldau cluster metadata-version raise`,
+    );
   if (inForce <= ofImage) return undefined;
   return refused(
     `the cluster has metadata.version at level ${inForce}, and this image supports only up to ${ofImage}, so its nodes would not start. The level cannot be lowered: set image.tag to a version that supports it`,

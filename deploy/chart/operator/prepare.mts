@@ -9,12 +9,13 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { ApiError, Kubernetes } from './kubernetes.mts';
 import {
   asksLess,
-  consentFor,
   growingClaims,
   growthOf,
+  judgeChart,
   judgeHeld,
   judgeLevel,
   judgePlace,
+  needsConsent,
   successorOf,
   type Wanted,
 } from './preparation.mts';
@@ -44,7 +45,9 @@ process.on('SIGTERM', () => process.exit(1));
 // What cannot be undone comes last.
 await until(checkLevel);
 await until(async () =>
-  (await running()).map(({ role, set }) => judgePlace(set, roles[role]) ?? judgeHeld(set, roles[role])).find(Boolean),
+  (await running())
+    .map(({ role, set }) => judgeChart(set) ?? judgePlace(set, roles[role]) ?? judgeHeld(set, roles[role]))
+    .find(Boolean),
 );
 await until(() => growClaims({ isDryRun: true }));
 await until(askOperator);
@@ -82,7 +85,7 @@ async function running(): Promise<{ role: Role; set: StatefulSet }[]> {
   return sets.flatMap(({ role, set }) => (set === undefined ? [] : { role, set }));
 }
 
-/** The hook runs in the image that the nodes are to get. Version 0.2.0 has this output too. */
+/** The hook runs in the image that the nodes are to get. */
 function levelOfImage(): number {
   const text = execFileSync('moldau', ['version', '--output=json'], { encoding: 'utf8', timeout: COMMAND_TIMEOUT_MS });
   return JSON.parse(text).items[0].metadataVersionMax;
@@ -97,12 +100,7 @@ async function checkLevel(): Promise<Verdict | undefined> {
 /** States the wish, which also withdraws an earlier one. */
 async function askOperator(): Promise<Verdict | undefined> {
   const sets = await running();
-  const unguarded = sets.find(({ role, set }) => consentFor(set, roles[role]) === 'impossible')?.role;
-  if (unguarded)
-    return refused(
-      `the release has no operator yet that could remove ${unguarded}s: upgrade with the present number first`,
-    );
-  const isAsking = sets.some(({ role, set }) => consentFor(set, roles[role]) === 'of-operator');
+  const isAsking = sets.some(({ role, set }) => needsConsent(set, roles[role]));
   const status = await api.get('configmaps', statusName);
   if (status === undefined)
     return isAsking ? refused(`${statusName} is missing: upgrade with the present numbers first`) : undefined;

@@ -2,7 +2,6 @@
  * The init container of a node: `configure-node.mts COMMON OWN` copies the settings of the file COMMON to the file OWN,
  * and adds those that differ between the pods.
  */
-import { execFileSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { get } from 'node:https';
 import path from 'node:path';
@@ -10,7 +9,6 @@ import process from 'node:process';
 import { text } from 'node:stream/consumers';
 
 const API_TIMEOUT_MS = 10_000;
-const HELP_TIMEOUT_MS = 60_000;
 
 const [common = '', own = ''] = process.argv.slice(2);
 const { POD_NAME = '', NODE_NAME = '', HOST_IP = '', FIRST_NODE_ID, ADVERTISED_LISTENERS = '' } = process.env;
@@ -25,7 +23,8 @@ const advertised = ADVERTISED_LISTENERS.replaceAll('{pod}', POD_NAME)
   .replaceAll('{nodePort}', String(Number(FIRST_NODE_PORT) + ordinal));
 const lines = [`node.id=${id}`, `advertised.listeners=${advertised}`];
 if (IS_BROKER === 'true') lines.push(`broker.host=${NODE_NAME}`, ...(await rackLines().catch(fail)));
-else lines.push(...(await controllerRackLines().catch(withoutRack)));
+// A controller needs its zone only for `leader drain`.
+else lines.push(...(await rackLines().catch(withoutRack)));
 const added = `${lines.join('\n')}\n`;
 writeFileSync(own, `${readFileSync(common, 'utf8')}\n${added}`);
 process.stdout.write(added);
@@ -36,14 +35,6 @@ async function rackLines(): Promise<string[]> {
   const problem = `found no label ${ZONE_LABEL} of the machine ${NODE_NAME}`;
   if (IS_ZONE_REQUIRED === 'true') throw new Error(`${problem}: label the machine, and check zones.from`);
   return withoutRack(new Error(problem));
-}
-
-/** A controller needs its zone only for `leader drain`. An image without that command rejects the setting. */
-async function controllerRackLines(): Promise<string[]> {
-  const found = await rackLines();
-  if (found.length === 0) return [];
-  const help = execFileSync('moldau', ['leader', '--help'], { encoding: 'utf8', timeout: HELP_TIMEOUT_MS });
-  return /\bdrain\b/.test(help) ? found : [];
 }
 
 function withoutRack({ message }: Error): string[] {

@@ -200,8 +200,6 @@ volumes:
       "moveRate" ($root.Values.provisioning.moveRate | default "" | toString)
     ) }}
     {{- range $field, $value := include "moldau.declaredPlace" $root | fromJson }}{{ $_ := set (get $roles $role) $field $value }}{{ end }}
-    {{- /* A patch may set only the options of the strategy that earlier charts had. */}}
-    {{- if dig "updateStrategy" "rollingUpdate" "" $spec }}{{ $_ := set $spec.updateStrategy "type" "RollingUpdate" }}{{ end }}
   {{- end }}
   {{- $checksum := list $roles $templates | toJson | sha256sum | trunc 16 }}
   {{- range $role, $declared := $roles }}

@@ -30,18 +30,8 @@ ConfigMap cannot do that: helm changes or deletes it while pods of the last revi
         {{- with and (eq .name "chart") (get $maps (dig "configMap" "name" "" .)) }}
           {{- /* Only jobs and the test read the omitted files, whose changes must restart nothing. */}}
           {{- include "moldau.embedFiles" (dict "template" $workload.spec.template "files" (omit .data "cluster.json" "test.sh")) }}
-          {{- if eq $workload.kind "StatefulSet" }}{{ include "moldau.keepForOldPods" . }}{{ end }}
         {{- end }}
       {{- end }}
     {{- end }}
-  {{- end }}
-{{- end }}
-
-{{- /* Nodes of earlier charts mount the ConfigMap itself, so it stays as it is until their rollout has ended. Takes it. */ -}}
-{{- define "moldau.keepForOldPods" }}
-  {{- $nodes := lookup "apps/v1" "StatefulSet" .metadata.namespace .metadata.name }}
-  {{- $hasFiles := dig "spec" "template" "metadata" "annotations" "files.moldau/node.properties" "" $nodes }}
-  {{- if not (and $hasFiles (eq (dig "status" "updatedReplicas" 0 $nodes | int) (dig "status" "replicas" 0 $nodes | int))) }}
-    {{- with (lookup "v1" "ConfigMap" .metadata.namespace .metadata.name).data }}{{ $_ := set $ "data" . }}{{ end }}
   {{- end }}
 {{- end }}

@@ -20,8 +20,6 @@ const PATHS = /\/(?:etc|var\/lib)\/moldau\b/g;
 export interface Surroundings {
   /** The zone label of the pods. */
   readonly zone?: string;
-  /** The version of the image. Default: this one. */
-  readonly checkout?: string | undefined;
   readonly secrets?: Readonly<Record<string, Labels>>;
   /** The API server on 127.0.0.1, and the files of a projected volume. */
   readonly api?: { readonly port: number; readonly files: Labels };
@@ -47,7 +45,7 @@ export class LocalPod {
 
   /** Runs the init containers. @throws an error with the output of one that fails */
   async initialize(): Promise<void> {
-    const main = commandIn(this.#surroundings.checkout ?? CHECKOUT);
+    const main = commandIn(CHECKOUT);
     writeFileSync(path.join(this.#root, 'moldau'), `#!/bin/sh\nexec node '${main}' "$@"\n`, { mode: 0o755 });
     for (const container of this.spec.initContainers ?? []) {
       for (const { name, mountPath } of container.volumeMounts) this.#mount(name, path.join(this.#root, mountPath));

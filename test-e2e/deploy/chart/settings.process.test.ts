@@ -9,7 +9,6 @@ import { HOST } from '@moldau/local-cluster';
 import { beforeEach, expect, onTestFinished, test } from 'vitest';
 import { parse } from 'yaml';
 import { Recipe } from '../../console/sso/recipes/recipe.ts';
-import { installOld, LEVEL_17_COMMIT } from '../../support/old-version.ts';
 import type { Surroundings } from './local-pod.ts';
 import { advertised, configOf, shardsOf } from './node-config.ts';
 import { CHART, HELM, OIDC, render } from './render.ts';
@@ -63,15 +62,13 @@ test('chart settings: in three zones a broker has the zone of its machine, and n
     expect(broker.settings.text(name)).toBe(lockedNodeSettings('').get(name));
 });
 
-test('chart settings: a controller has the zone of its pod, unless its image would reject that', async (context) => {
-  const old = await installOld(LEVEL_17_COMMIT);
-  if (old.missing !== undefined) return context.skip(old.missing);
+test('chart settings: a controller has the zone of its pod, if that has one', async () => {
   const resources = await render({ values: { zones: { minimum: 3 } } });
   const rackOf = async (surroundings: Surroundings) =>
     (await configOf(resources, 'moldau-controller-0', surroundings)).rack;
-  const racks = await Promise.all([{ zone: 'a' }, { zone: 'a', checkout: old.folder }, {}].map(rackOf));
-  expect(racks).toEqual(['a', undefined, undefined]);
-}, 600_000);
+  const racks = await Promise.all([{ zone: 'a' }, {}].map(rackOf));
+  expect(racks).toEqual(['a', undefined]);
+});
 
 test('chart settings: a broker has the zone of its pod, and does not start without a required one', async () => {
   const external = { type: 'LoadBalancer', host: 'k{id}', port: 443, tlsSecret: 'public' };

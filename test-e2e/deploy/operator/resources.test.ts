@@ -1,11 +1,12 @@
 import { expect, test } from 'vitest';
 import {
-  consentFor,
   growingClaims,
   growthOf,
+  judgeChart,
   judgeHeld,
   judgeLevel,
   judgePlace,
+  needsConsent,
   successorOf,
   type Wanted,
 } from '../../../deploy/chart/operator/preparation.mts';
@@ -77,11 +78,18 @@ test('operator resources: the way back leads to an image that the release had fi
   expect([leads('new', 'old'), leads('old', 'new'), leads('new', 'other')]).toEqual([true, false, false]);
 });
 
-test('operator hook: fewer nodes need consent, which without an operator is the confirmation', () => {
+test('operator hook: fewer nodes need consent', () => {
   const changes = [{ replicas: 4 }, { shards: 1 }, { replicas: 2 }, { replicas: 2, confirmScaleIn: 2 }];
-  const consents = (set: StatefulSet) => changes.map((change) => consentFor(set, { ...WANTED, ...change })).join();
-  expect(consents(SET)).toBe('needless,of-operator,of-operator,of-operator');
-  expect(consents({ ...SET, metadata: named('broker') })).toBe('needless,needless,impossible,needless');
+  expect(changes.map((change) => needsConsent(SET, { ...WANTED, ...change }))).toEqual([false, true, true, true]);
+});
+
+test('operator hook: a level below 18 and a chart without an operator are refused, with the remedy', () => {
+  const refusal = { phase: 'Refused', message: expect.stringMatching(/of 0\.3\.0.* metadata-version raise$/) };
+  expect([judgeLevel({ inForce: 17, ofImage: 19 }), judgeChart({ ...SET, metadata: named('broker') })]).toEqual([
+    refusal,
+    refusal,
+  ]);
+  expect(judgeChart(SET)).toBeUndefined();
 });
 
 test.each([
@@ -178,7 +186,7 @@ test('the hook: volumes do not change while pods are held at an earlier template
   expect(judgeHeld(SET, larger)).toBeUndefined();
 });
 
-test('operator hook: only an image below the level of the cluster is refused', () => {
+test('operator hook: an image below the level of the cluster is refused', () => {
   const phases = [17, 18, 19].map((ofImage) => judgeLevel({ inForce: 18, ofImage })?.phase);
   expect(phases).toEqual(['Refused', undefined, undefined]);
 });
