@@ -128,3 +128,21 @@ test.each(sampled(CRASHES, 12))(
     await expectConverted(world);
   },
 );
+
+test.each([0, 5])('conversion: a recovered quorum passes it, also with a power loss after %i ms', async (afterMs) => {
+  const world = await oldCluster();
+  world.kill(...BROKERS, 11);
+  await world.empty(12, 13);
+  world.start(11);
+  const writes = vi.spyOn(MetadataWriter.prototype, 'write');
+  onTestFinished(() => writes.mockRestore());
+  await world.run(1_000);
+  const recovering = world.recovering({ waitMs: 60_000 });
+  await world.until('the batch is proposed', () => writes.mock.calls.length > 0);
+  expect(oldLevelOf(world.imageOf(11))).toBe(OLD_LEVEL);
+  await world.run(afterMs);
+  for (const id of CONTROLLERS) world.machine(id).losePower();
+  world.start(...CONTROLLERS, ...BROKERS);
+  await world.settle(recovering);
+  await expectConverted(world);
+});

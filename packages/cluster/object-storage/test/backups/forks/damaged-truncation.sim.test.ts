@@ -1,10 +1,17 @@
 import { present } from '@moldau/base';
 import { OFFSETS_TOPIC } from '@moldau/coordinators';
 import { topicByName } from '@moldau/metadata';
-import { expect, test } from 'vitest';
+import { TierRootDelta } from '@moldau/proto';
+import { beforeEach, expect, test, vi } from 'vitest';
 import { eraseBoth } from '../../scrub/bucket-damage.ts';
 import { RestoreWorld } from '../restore/restore-world.ts';
 import { ForkWorld } from './fork-world.ts';
+
+// A small root cannot be lost, because its pointer holds it as a delta. Here each root counts as large.
+beforeEach(() => {
+  const encode = vi.spyOn(TierRootDelta, 'encode').mockReturnValue(new Uint8Array(1000));
+  return () => encode.mockRestore();
+});
 
 test('damaged roots: a restored topic serves after a minute, and the other groups survive the remedy for one', async () => {
   const old = await RestoreWorld.original('damaged');
