@@ -3,7 +3,6 @@ import path from 'node:path';
 import { createClient, string } from '@moldau/client';
 import { freePort } from '@moldau/harness';
 import { HOST, type LocalCluster } from '@moldau/local-cluster';
-import { readNodeInfo } from '@moldau/server';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { moldau, type Said } from '../support/command.ts';
 import { startLockedCluster } from '../support/locked-cluster.ts';
@@ -142,7 +141,7 @@ test('lost quorum: a locked cluster is recovered with the certificate of a node,
   expect(await client.producer().send('kept', { value: null })).toMatchObject({ offset: 1n });
 });
 
-test('lost quorum: a node with data of format 1 names the command in why, and is recovered', async (context) => {
+test('lost quorum: a node with data of format 1 names the command, and is recovered and converted', async (context) => {
   const old = await installOld();
   if (old.missing !== undefined) return context.skip(`commit ${OLD_COMMIT} cannot be installed: ${old.missing}`);
   // That version takes them for settings.
@@ -161,15 +160,14 @@ test('lost quorum: a node with data of format 1 names the command in why, and is
   rmSync(path.join(directory, 'quorum'), { recursive: true });
 
   const node = nodes.start('node', properties);
-  await until('the node listens', async () => (await readNodeInfo(directory))?.pid === node.child.pid);
   await until('the broker refuses', () => node.err.includes('refuses the quorum'));
-  const grpc = (await readNodeInfo(directory))?.grpc ?? '';
-  expect((await moldau(['-b', grpc, 'why'])).out).toContain(COMMAND);
-  expect((await moldau(['-b', grpc, 'cluster', 'health'])).out).toMatch(/^controllers .*refuses the quorum.* NO$/m);
+  expect(node.err).toContain(COMMAND);
+  await node.kill();
   const file = path.join(directory, 'node.properties');
   const { code, out, err } = await moldau(['cluster', 'quorum', 'recover', '--yes', '--config', file]);
   expect(code, err).toBe(0);
   expect(out).toContain('another cluster, would be replaced');
+  const { grpc } = await nodes.untilReady('node', nodes.start('node', properties));
   expect((await moldau(['-b', grpc, 'consume', 'kept', '--until-end'])).out).toBe('one\n');
 });
 

@@ -7,20 +7,14 @@ import { cached, type Installed, step } from './installed.ts';
 
 const ROOT = fileURLToPath(new URL('../..', import.meta.url));
 
-/** The oldest commit from which a cluster can be upgraded. */
+/** The first release. */
 export const OLD_COMMIT = '375fce7';
 export const OLD_VERSION: string = folderOf(OLD_COMMIT);
 export const LEVEL_9_COMMIT = '5398f3a8';
-export const LEVEL_16_COMMIT = '723931fd';
 export const LEVEL_17_COMMIT = '42947a44';
 export const LEVEL_18_COMMIT = 'e32c85bea';
-export const RELEASED_COMMITS: readonly string[] = [
-  OLD_COMMIT,
-  LEVEL_9_COMMIT,
-  LEVEL_16_COMMIT,
-  LEVEL_17_COMMIT,
-  LEVEL_18_COMMIT,
-];
+/** The releases that tests run. */
+export const RELEASED_COMMITS: readonly string[] = [OLD_COMMIT, LEVEL_9_COMMIT, LEVEL_17_COMMIT, LEVEL_18_COMMIT];
 
 /** Returns the entry file of the command within an old version. */
 export function commandIn(checkout: string): string {

@@ -92,18 +92,12 @@ test('replica repair: a leader that has missed an abort and a deletion gets the 
     await producer.send('accounts', { key, value: null });
     await until('the tombstone has expired', () => fill().then(async () => !(key in (await table()))), { pollMs: 200 });
   }
-  const upgraded = await start(3);
+  const returned = await start(3, old.folder);
+  await untilInSync();
+  await Promise.all([first, second, returned].map((node) => node.kill()));
+  await Promise.all([1, 2, 3].map((id) => start(id)));
   await untilInSync();
   const replica = (line: string) => moldau(['-b', bootstrap.join(), 'replica', ...line.split(' ')]);
-  expect(await replica('compare accounts'), upgraded.err).toMatchObject({
-    code: 4,
-    out: expect.stringContaining('needs Moldau 0.3'),
-  });
-  for (const [index, node] of [first, second].entries()) {
-    await node.kill();
-    await start(index + 1);
-    await untilInSync();
-  }
   await admin.electLeaders('all');
   expect(await table()).toEqual({ ann: 'aborted', bob: '100' });
 

@@ -5,15 +5,15 @@ import { withDeadLetterFacts } from '@moldau/records';
 import { startCluster } from '@moldau/testing';
 import { expect, onTestFinished, test } from 'vitest';
 import { moldau } from '../support/command.ts';
-import { commandIn, installOld, LEVEL_17_COMMIT } from '../support/old-version.ts';
+import { commandIn, installOld, LEVEL_18_COMMIT } from '../support/old-version.ts';
 import { run } from '../support/user-program.ts';
 
 /** The markers of a transaction are written after its commit has returned. */
 const PATIENT = { timeout: 30_000 };
 
 test('dead-letter: the previous release and this one send each letter back once, by the ranges of the other', async (context) => {
-  const old = await installOld(LEVEL_17_COMMIT);
-  if (old.missing !== undefined) return context.skip(`commit ${LEVEL_17_COMMIT} cannot be installed: ${old.missing}`);
+  const old = await installOld(LEVEL_18_COMMIT);
+  if (old.missing !== undefined) return context.skip(`commit ${LEVEL_18_COMMIT} cannot be installed: ${old.missing}`);
   const cluster = await startCluster({ topics: ['jobs', 'letters'].map((name) => ({ name, partitions: 1 })) });
   onTestFinished(() => cluster.close());
   const client = cluster.client();

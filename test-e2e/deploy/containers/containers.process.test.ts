@@ -2,7 +2,7 @@ import path from 'node:path';
 import process from 'node:process';
 import { afterAll, describe, test, vi } from 'vitest';
 import { StepError, step } from '../../support/installed.ts';
-import { installOld, OLD_COMMIT } from '../../support/old-version.ts';
+import { installOld, LEVEL_18_COMMIT } from '../../support/old-version.ts';
 import { composeSite } from './compose-site.ts';
 import { datacenterTests, IS_WHOLE } from './datacenter-tests.ts';
 import { Engine, installDebianPackages } from './engine.ts';
@@ -23,7 +23,10 @@ for (const name of ['MOLDAU_CONFIG_DIR', 'MOLDAU_PROFILE']) vi.stubEnv(name, und
 
 // The nodes in namespaces, and the commands on the host, run lib/.
 await step(process.execPath, [path.join(ROOT, 'scripts/bootstrap.mjs'), 'prepare']);
-const [notInstalled, old] = await Promise.all([installDebianPackages(), IS_WHOLE ? installOld() : undefined]);
+const [notInstalled, old] = await Promise.all([
+  installDebianPackages(),
+  IS_WHOLE ? installOld(LEVEL_18_COMMIT) : undefined,
+]);
 const withEngine = await orReason(openWithEngine);
 const engine = typeof withEngine === 'string' ? undefined : withEngine.engine;
 const sandbox = typeof withEngine === 'string' ? await orReason(() => Sandbox.open()) : withEngine.sandbox;
@@ -43,7 +46,7 @@ describe('image', () => {
 
 describe(`three datacenters in ${engine ? 'containers' : 'network namespaces'}`, () => {
   if (typeof sandbox === 'string') skipped(`there are no network namespaces: ${sandbox}`);
-  else if (old?.missing !== undefined) skipped(`commit ${OLD_COMMIT} cannot be installed: ${old.missing}`);
+  else if (old?.missing !== undefined) skipped(`commit ${LEVEL_18_COMMIT} cannot be installed: ${old.missing}`);
   else datacenterTests(sandbox, () => (engine ? composeSite : namespaceSite)(sandbox, old?.folder));
 });
 

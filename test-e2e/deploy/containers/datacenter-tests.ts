@@ -3,7 +3,7 @@ import path from 'node:path';
 import process from 'node:process';
 import { checkChaos } from '@moldau/chaos';
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
-import { OLD_COMMIT } from '../../support/old-version.ts';
+import { LEVEL_18_COMMIT } from '../../support/old-version.ts';
 import { nightlyUnless, sized } from '../../support/tier.ts';
 import { Dialogue } from './dialogue.ts';
 import type { Recovery } from './mirror-client.ts';
@@ -86,7 +86,7 @@ export function datacenterTests(sandbox: Sandbox, open: () => Promise<Site>): vo
     }
   };
 
-  test(`rolling upgrade from ${OLD_COMMIT}: no send fails, and no record is lost`, nightlyUnless(IS_WHOLE), () =>
+  test(`rolling upgrade from ${LEVEL_18_COMMIT}: no send fails, and no record is lost`, nightlyUnless(IS_WHOLE), () =>
     witnessed('rolling upgrade', async () => {
       for (const name of NODES) await site.upgrade(name);
       await finishUpgrade();

@@ -1,7 +1,7 @@
-# The old version had no image. Its checkout runs in today's, in place of the code there.
+# The checkout of the old version runs in today's image, in place of the code there.
 x-old: &old
   volumes: ["${OLD_VERSION}:/opt/old:ro"]
-  entrypoint: [tini, --, node, /opt/old/packages/cli/src/main.ts]
+  entrypoint: [tini, --, node, /opt/old/packages/tools/cli/src/main.ts]
   command: [server]
 
 services:

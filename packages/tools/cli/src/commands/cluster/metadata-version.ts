@@ -3,7 +3,11 @@ import { METADATA_VERSION } from '@moldau/metadata';
 import { CliError, EXIT } from '../../cli-error.ts';
 import type { Context } from '../../context.ts';
 import type { JsonError } from '../../output/json.ts';
-import { LEVELS } from './levels.ts';
+
+/** What each level that a cluster can be raised to enables. docs/reference/metadata-versions.md has the details. */
+export const LEVELS: ReadonlyMap<number, string> = new Map([
+  [19, 'encrypted passwords of connectors, and users that belong to a cluster file; first upgrade Connect workers'],
+]);
 
 /** Each row repeats the level in force, because `-o jsonl` prints only rows. */
 interface NodeRow {
