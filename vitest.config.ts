@@ -42,6 +42,7 @@ const ALONE = { fileParallelism: false, sequence: { groupOrder: 1 } };
 const LONG = [
   'install.process',
   'rolling-upgrade.process',
+  'stored-releases.process',
   'kafka-clients.process',
   'databases.process',
   'services.process',

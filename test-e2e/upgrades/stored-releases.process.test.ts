@@ -14,7 +14,8 @@ import { combined, LoneNodes } from '../support/lone-nodes.ts';
 import { START_TIMEOUT_MS, until } from '../support/until.ts';
 import { bucketOf, RELEASES, SINCE, startReleaseNodes, unpack } from './samples.ts';
 
-const PATIENT = { timeout: 60_000, interval: 250 };
+/** Outlasts the timeouts of the sessions and transactions that the killed programs have left open. */
+const PATIENT = { timeout: 150_000, interval: 250 };
 const TEXTS = { key: string(), value: string() };
 const MAILS = defineQueue('mails', { value: string(), partitions: 1, orderBy: 'key', retries: 0 });
 
@@ -26,7 +27,7 @@ beforeEach(() => {
 
 test.for(RELEASES)(
   'stored release: the killed cluster of commit $commit opens with all that it had',
-  { timeout: START_TIMEOUT_MS },
+  { timeout: 2 * START_TIMEOUT_MS },
   async ({ commit, level }) => {
     await unpack(`release-${commit}`, nodes.root);
     const { grpc, source } = await startReleaseNodes(nodes, { level });
