@@ -133,9 +133,9 @@ test('operator hook: a current template that pods still have stays the current o
 
 test('operator hook: a change needs consent if it holds back only some pods', () => {
   const consents = (checksum: string) =>
-    [0, 2, 3].map((updatePartition) => consentFor(SET, { ...WANTED, checksum, updatePartition })).join();
-  expect(consents('b')).toBe('needless,of-operator,needless');
-  expect(consents(DECLARED.checksum)).toBe('needless,needless,needless');
+    [0, 2, 3].map((updatePartition) => needsConsent(SET, { ...WANTED, checksum, updatePartition })).join();
+  expect(consents('b')).toBe('false,true,false');
+  expect(consents(DECLARED.checksum)).toBe('false,false,false');
 });
 
 test('operator resources: the current template is stale unless a held pod has it', () => {
