@@ -7,10 +7,3 @@ export function getOrCreate<Key, Value>(map: Map<Key, Value>, key: Key, create: 
   }
   return value;
 }
-
-/** `Map.groupBy`, which ES2023 lacks. */
-export function groupBy<Item, Key>(items: Iterable<Item>, keyOf: (item: Item) => Key): Map<Key, Item[]> {
-  const groups = new Map<Key, Item[]>();
-  for (const item of items) getOrCreate(groups, keyOf(item), () => []).push(item);
-  return groups;
-}
