@@ -1,4 +1,4 @@
-/** The part of the web's AbortSignal that pure packages need. A real AbortSignal satisfies it. */
+/** The part of the web's AbortSignal that our code needs. A real AbortSignal satisfies it. */
 export interface AbortSignalLike {
   readonly aborted: boolean;
   readonly reason: unknown;

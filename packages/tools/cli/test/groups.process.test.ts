@@ -189,7 +189,7 @@ describe('group seek', () => {
       'the output of kafka-consumer-groups',
       'GROUP  TOPIC   PARTITION  NEW-OFFSET\nidle   orders  0          2\nidle   orders  1          0\n',
     ],
-    ['a spreadsheet', '\ufefftopic;partition;offset\r\n"orders";0;2;\r\n;;\r\norders;1;0\r\n'],
+    ['a spreadsheet', '\ufeffOffsets of March;;\r\ntopic;partition;offset\r\n"orders";0;2;\r\n;;\r\norders;1;0\r\n'],
   ])('--to-file: reads %s', async (_, text) => {
     const cluster = await withGroups();
     const file = join(await folderOfTest(), 'places');

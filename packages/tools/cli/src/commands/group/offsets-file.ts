@@ -50,6 +50,9 @@ export async function readOffsetsFile(context: Context, file: string, group: str
   let header: Columns | undefined;
   let hasPlainRows = false;
   let uncommitted = 0;
+  /** The first malformed line before all others. It begins a title if a header follows. */
+  let title: Row | undefined;
+  const malformed = (row: Row): CliError => reject(row, `is malformed: ${quoted(row.text)}`);
   for await (const row of rows(path.resolve(context.io.directory, file), file)) {
     const { cells } = row;
     const named = headerOf(cells);
@@ -64,8 +67,12 @@ export async function readOffsetsFile(context: Context, file: string, group: str
     if (
       cells.length > columns.count ||
       !(isUncommitted || (topic !== '' && /^\d+$/.test(partition) && /^\d+$/.test(offset)))
-    )
-      throw reject(row, `is malformed: ${quoted(row.text)}`);
+    ) {
+      if (header !== undefined || moves.size + skipped.length > 0) throw malformed(row);
+      title ??= row;
+      continue;
+    }
+    if (header === undefined && title !== undefined) throw malformed(title);
     hasPlainRows ||= columns === PLAIN;
     if (owner !== group) skipped.push({ group: owner, row });
     else if (isUncommitted) uncommitted++;
@@ -75,6 +82,8 @@ export async function readOffsetsFile(context: Context, file: string, group: str
       moves.set(keyOf(move), move);
     }
   }
+  if (title !== undefined && header === undefined) throw malformed(title);
+  if (title !== undefined) context.note(`a title above the header is skipped: ${quoted(title.text)}`);
   const [first] = skipped;
   // `orders,0,1,200` among lines of three cells has a separator of thousands, and no group.
   if (first !== undefined && hasPlainRows)

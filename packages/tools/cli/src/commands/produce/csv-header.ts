@@ -1,5 +1,5 @@
 /** Finds the header of a table in its first lines. Exports often have a title or comments above it. */
-import { CliError } from '../../cli-error.ts';
+import { CliError, usageError } from '../../cli-error.ts';
 import { CellReader, unquoted, withoutPadding } from '../../input/cells.ts';
 
 /** Of those that are equally frequent in a line, the first one here counts. */
@@ -41,6 +41,8 @@ export function numberAmong(cells: readonly string[]): string | undefined {
  * The header is the first row of several names that the next row fits.
  * Lines above it are skipped only if they cannot be a table themselves. Otherwise the first line counts as the header,
  * and a row that does not fit it is rejected.
+ *
+ * @throws CliError if two lines may be the header
  */
 export function findHeader(lines: readonly string[], given: string | undefined): HeaderPlace {
   const fixed = given ?? declaredSeparator(lines[0] ?? '');
@@ -50,6 +52,7 @@ export function findHeader(lines: readonly string[], given: string | undefined):
   for (const [at, row] of rows.entries()) {
     const separator = fixed ?? separatorIn(row.line) ?? ',';
     if (!isHeader(row, rows[at + 1], separator)) continue;
+    checkCertain(row, rows.slice(at + 1, at + 3), separator);
     if (isTitle(rows.slice(0, at), row, separator)) return { index: row.index, isEarly: false };
     break;
   }
@@ -62,11 +65,23 @@ export function findHeader(lines: readonly string[], given: string | undefined):
 
 function isHeader({ line }: Row, next: Row | undefined, separator: string): boolean {
   const names = withoutPadding(cellsOf(line, separator) ?? []);
-  if (next === undefined || names.length < 2) return false;
+  // `Exported:,Monday` is a label with its value.
+  if (next === undefined || names.length < 2 || names[0]?.endsWith(':')) return false;
   // `# id,name` may be a header, but not `# By: Ann, Bob`.
   if (isComment(line) && (isComment(next.line) || line.includes(': '))) return false;
   const cells = cellsOf(next.line, separator);
   return cells === undefined || (cells.length >= names.length && withoutPadding(cells).length <= names.length);
+}
+
+/** A title may have as many cells as the table. It then stands apart from a row of names, below which numbers follow. */
+function checkCertain(first: Row, [second, third]: readonly Row[], separator: string): void {
+  if (second === undefined || second.index === first.index + 1 || third?.index !== second.index + 1) return;
+  const hasNumber = ({ line }: Row): boolean => numberAmong(cellsOf(line, separator) ?? []) !== undefined;
+  if (hasNumber(second) || !hasNumber(third)) return;
+  throw usageError(
+    `the header may be line ${first.index + 1} or line ${second.index + 1}`,
+    'remove the title, or the empty line below the header',
+  );
 }
 
 function isTitle(above: readonly Row[], header: Row, separator: string): boolean {
