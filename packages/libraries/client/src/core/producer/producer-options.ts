@@ -84,7 +84,7 @@ export interface ProducerLimits {
    * Whether `deliveryTimeoutMs` leaves out the time in which a broker throttles the producer, or a send waits behind
    * records that get through. A quota or a slow link then fails no record. Default true, but false if `deliveryTimeoutMs` is given.
    */
-  readonly waitsUnderBackPressure: boolean;
+  readonly waitsForQuota: boolean;
   /** Time without a response or a throttle after which an attempt has failed and is repeated, in ms; default 30,000. */
   readonly requestTimeoutMs: number;
   /**
@@ -133,7 +133,7 @@ export const PRODUCER_OPTIONS: KnownOptions<keyof ProducerOptions> = {
     requestBytesMax: true,
     bufferBytesMax: true,
     deliveryTimeoutMs: true,
-    waitsUnderBackPressure: true,
+    waitsForQuota: true,
     requestTimeoutMs: true,
     topicTimeoutMs: true,
     key: true,
@@ -144,7 +144,6 @@ export const PRODUCER_OPTIONS: KnownOptions<keyof ProducerOptions> = {
     transactionTimeoutMs: true,
   },
   renamed: {
-    waitsForQuota: 'waitsUnderBackPressure',
     enableIdempotence: 'idempotent',
     compressionType: 'compression',
     batchSize: 'batchBytesMax',
@@ -227,7 +226,7 @@ export function producerLimits(
     requestBytesMax: options.requestBytesMax ?? REQUEST_BYTES_DEFAULTS[protocol],
     bufferBytesMax: options.bufferBytesMax ?? 32 * 1024 * 1024,
     deliveryTimeoutMs: options.deliveryTimeoutMs ?? 120_000,
-    waitsUnderBackPressure: options.waitsUnderBackPressure ?? options.deliveryTimeoutMs === undefined,
+    waitsForQuota: options.waitsForQuota ?? options.deliveryTimeoutMs === undefined,
     requestTimeoutMs: options.requestTimeoutMs ?? 30_000,
     topicTimeoutMs: options.topicTimeoutMs ?? 5_000,
   };

@@ -643,7 +643,7 @@ export class Producer<K = Uint8Array, V = Uint8Array> {
           topicId: queue.topicId,
           offset: Number(baseOffset) + recordCount,
         });
-      if (error === undefined && this.#limits.waitsUnderBackPressure) this.#waiting.delivered();
+      if (error === undefined && this.#limits.waitsForQuota) this.#waiting.delivered();
       this.#release(batch.reservedBytes);
       if (this.#onDelivery !== undefined) {
         const leaderEpoch = this.#context.metadata.leader(topic, partition)?.leaderEpoch ?? -1;

@@ -44,7 +44,7 @@ export class Sender {
     this.#user = {
       limits,
       onReady: () => this.drainSoon(),
-      onThrottle: (address, leftMs) => deliveryClock.throttled(address, limits.waitsUnderBackPressure ? leftMs : 0),
+      onThrottle: (address, leftMs) => deliveryClock.throttled(address, limits.waitsForQuota ? leftMs : 0),
       onClose: (address, reason) => {
         deliveryClock.throttled(address, 0);
         this.#streams.onClosed(address);

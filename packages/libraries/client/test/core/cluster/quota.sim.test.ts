@@ -35,13 +35,13 @@ function produce(clientId: string, options: ProducerOptions) {
 }
 
 test.each(['grpc', 'kafka'])('quota: a %s producer slows down to it, beyond its timeouts', async (protocol) => {
-  const { failures, rate } = await produce(protocol, { waitsUnderBackPressure: true });
+  const { failures, rate } = await produce(protocol, { waitsForQuota: true });
   expect(failures).toEqual([]);
   expect(rate / RATE).toBeLessThan(1.01);
   expect(rate / RATE).toBeGreaterThan(0.9);
 });
 
-test('quota: a delivery timeout that is given without waitsUnderBackPressure includes the throttle', async () => {
+test('quota: a delivery timeout that is given without waitsForQuota includes the throttle', async () => {
   const { failures } = await produce('strict', {});
   expect(failures.length).toBeGreaterThan(0);
 });

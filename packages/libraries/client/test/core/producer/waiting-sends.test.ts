@@ -18,7 +18,7 @@ function setUp() {
 describeBothWays('sends that wait for the buffer', () => {
   test('all get through a slow cluster, although together they take longer than the timeout', async () => {
     const { cluster, client } = setUp();
-    const producer = client.producer({ ...SMALL, deliveryTimeoutMs: 500, waitsUnderBackPressure: true });
+    const producer = client.producer({ ...SMALL, deliveryTimeoutMs: 500, waitsForQuota: true });
     const sent = await cluster.settle(Promise.all(Array.from({ length: 1000 }, () => producer.send('t', { value }))));
     expect(sent.map(({ offset }) => Number(offset))).toEqual([...sent.keys()]);
     expect(cluster.scheduler.nowMs).toBeGreaterThan(1000);
@@ -26,7 +26,7 @@ describeBothWays('sends that wait for the buffer', () => {
 
   test('all fail within two timeouts when the cluster takes nothing, and ready() outlasts that', async () => {
     const { cluster, client, refuseAll } = setUp();
-    const producer = client.producer({ ...SMALL, deliveryTimeoutMs: 500, waitsUnderBackPressure: true });
+    const producer = client.producer({ ...SMALL, deliveryTimeoutMs: 500, waitsForQuota: true });
     refuseAll('NOT_ENOUGH_REPLICAS');
     const send = () => codeOf(producer.send('t', { value }));
     const first = [send(), send(), send()];

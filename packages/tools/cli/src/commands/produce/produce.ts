@@ -44,7 +44,7 @@ export async function produce(context: Context, topic: string, options: ProduceO
     compression: options.compression,
     lingerMs: 5,
     deliveryTimeoutMs: Math.max(timeoutMs, DELIVERY_TIMEOUT_MS_MIN),
-    waitsUnderBackPressure: true,
+    waitsForQuota: true,
     onDelivery: (report) => {
       deliveries.settled(report);
       progress.delivered(deliveries.records);
