@@ -103,3 +103,49 @@ test('revocation: a cluster file deletes, after asking, only the users that it h
   expect(await names()).toEqual(['common', 'manual', 'other']);
   await until('both readers have ended', () => ends.length === 2);
 });
+
+function applyFile(content: object, bootstrap: readonly string[], ...flags: string[]) {
+  const file = path.join(cluster.directory, 'rights.json');
+  writeFileSync(file, JSON.stringify(content));
+  const config = path.join(cluster.directory, 'users/admin/client.properties');
+  return moldau(['--command-config', config, '-b', bootstrap.join(), 'cluster', 'apply', file, ...flags]);
+}
+
+const READ = { operation: 'read', resource: 'payroll' };
+
+test('revocation: a cluster file revokes, after asking, the rights of its teams and of its users without a password', async () => {
+  const admin = root.admin();
+  const { bootstrap } = cluster.local;
+  const aclsOf = async (principal: string) => (await admin.describeAcls({ principal })).map((acl) => acl.permission);
+  const users = [
+    { name: 'CN=job', acls: [READ, { operation: 'write', resource: 'payroll', deny: true }] },
+    { name: 'CN=common', acls: [READ], shared: true },
+  ];
+  const teams = [
+    { name: 'audit', members: ['eve'], acls: [READ] },
+    { name: 'split', acls: [READ] },
+  ];
+  await applyFile({ name: 'rights', users, teams }, bootstrap);
+  await applyFile({ name: 'people', teams: [{ name: 'split', members: ['joe'] }] }, bootstrap);
+
+  const question = { code: 2, err: expect.stringContaining('ACLs of User:CN=job') };
+  expect(await applyFile({ name: 'rights' }, bootstrap)).toMatchObject(question);
+  expect(await aclsOf('Group:audit')).toEqual(['allow']);
+  expect(await applyFile({ name: 'rights' }, bootstrap, '--yes')).toMatchObject({ code: 0 });
+  const left = await Promise.all(['User:CN=job', 'User:CN=common', 'Group:audit', 'Group:split'].map(aclsOf));
+  expect(left).toEqual([['deny'], ['allow'], [], []]);
+  expect((await admin.describeTeams()).memberships).toEqual([{ team: 'split', user: 'joe' }]);
+  expect(await applyFile({ name: 'rights' }, bootstrap)).toMatchObject({ code: 0 });
+});
+
+test('revocation: over kafka:// a cluster file is incomplete while the cluster has users that it does not name', async () => {
+  const bootstrap = cluster.sslBootstrap.map((address) => `kafka://${address}`);
+  await root.admin().deleteAcls([{}]);
+  const [first, second] = ['CN=first', 'CN=second'].map((name) => ({ name, acls: [READ] }));
+  expect(await applyFile({ users: [first, second] }, bootstrap)).toMatchObject({ code: 0 });
+  const incomplete = { code: 4, err: expect.stringContaining('keep their rights: User:CN=second.') };
+  expect(await applyFile({ users: [first] }, bootstrap, '--yes')).toMatchObject(incomplete);
+  expect(await applyFile({ users: [first, { name: 'CN=second', shared: true }] }, bootstrap)).toMatchObject({
+    code: 0,
+  });
+});

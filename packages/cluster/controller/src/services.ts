@@ -18,6 +18,7 @@ import { beginAdoption, finishAdoption } from './managers/bucket-recoveries.ts';
 import { alterClientQuotas } from './managers/client-quotas.ts';
 import { alterConfigs } from './managers/configs.ts';
 import type { Decision, DecisionContext } from './managers/decision.ts';
+import { declareLists } from './managers/declared-lists.ts';
 import { createDelegationToken, setDelegationTokenExpiry } from './managers/delegation-tokens.ts';
 import { withFailovers } from './managers/failovers.ts';
 import { describeFeatures, updateFeatures } from './managers/features.ts';
@@ -102,6 +103,7 @@ export function controllerHandlers(
     ),
     decided(service.alterMirror, (image, request) => alterMirror(image, request, ports.clock.wallMs())),
     decided(service.alterTeams, guarded(alterTeams)),
+    decided(service.declareLists, declareLists),
     decided(service.prepareRepair, prepareRepair, ({ brokerId }) =>
       requested(`a repair of the replica on broker ${brokerId}`),
     ),

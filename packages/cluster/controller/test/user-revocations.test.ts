@@ -1,7 +1,15 @@
-import { allMemberships, type ClusterImage, membershipRecord, tokenRecord } from '@moldau/metadata';
+import {
+  allMemberships,
+  type ClusterImage,
+  decodeSnapshot,
+  encodeSnapshot,
+  membershipRecord,
+  tokenRecord,
+} from '@moldau/metadata';
 import {
   Acl,
   AlterScramCredentialsRequest,
+  DeclareListsRequest,
   DelegationTokenRecord,
   type MetadataRecord,
   type ScramMechanism,
@@ -9,6 +17,7 @@ import {
 } from '@moldau/proto';
 import { Scheduler, SimProcess, SimRandom, SimTimers, simCrypto } from '@moldau/sim-host';
 import { describe, expect, test } from 'vitest';
+import { declareLists } from '../src/managers/declared-lists.ts';
 import { alterScramCredentials, credentialsOf } from '../src/managers/scram-credentials.ts';
 import { importUsers } from '../src/managers/user-imports.ts';
 import { apply, cluster, rejected } from './images.ts';
@@ -132,5 +141,34 @@ describe('revocation of users', () => {
     expect(rightsIn(declared)).toEqual(ALL);
     const changed = alter(declared, { upsertions: [set('sha-256')] });
     expect(credentialsOf(changed, 'ann')[0]?.declaredBy).toBe(declaredBy);
+  });
+});
+
+describe('lists of a cluster file', () => {
+  const ofAnn = { principal: 'User:ann', isMembers: false, file: 'shop' };
+  const ofTeam = { principal: 'Group:ops', isMembers: true, file: 'shop' };
+  const declare = (image: ClusterImage, request: Partial<DeclareListsRequest>): ClusterImage =>
+    apply(image, declareLists(image, DeclareListsRequest.create(request)).records);
+  const declared = () => decodeSnapshot(encodeSnapshot(declare(withAnn(), { declared: [ofAnn, ofTeam] })));
+
+  test('a revocation removes grants and members, and opens no resource', () => {
+    const image = declare(declared(), { revoked: [ofAnn, ofTeam], needsPlaceholders: true });
+    const acls = [...image.acls.values()].map((each) => `${each.permission} ${each.principal} ${each.resourceName}`);
+    expect(acls.sort()).toEqual(['allow User:bob common', 'deny User:* own', 'deny User:ann secret']);
+    expect([image.teams.size, image.declaredLists.size]).toEqual([0, 0]);
+  });
+
+  test('a list that another file has taken over is not revoked', () => {
+    const taken = declare(declared(), { declared: [{ ...ofAnn, file: 'other' }] });
+    expect(rightsIn(declare(taken, { revoked: [ofAnn] }))).toEqual(ALL);
+  });
+
+  test('the next user of a deleted name belongs to no file', () => {
+    const image = alter(declared(), { deletions: [unset('sha-256'), unset('sha-512')] });
+    expect([...image.declaredLists.values()]).toEqual([ofTeam]);
+  });
+
+  test('nothing is stored below level 19', () => {
+    expect(() => declare(withAnn(18), { declared: [ofAnn] })).toThrow(/19/);
   });
 });

@@ -29,7 +29,7 @@ export const READABLE_FEATURES: readonly FeatureRange[] = SUPPORTED_FEATURES.map
 /** The level with which a new cluster starts. */
 export const METADATA_VERSION_DEFAULT: number = RELEASE_0_4_LEVEL;
 
-/** Whether a credential may name the cluster file that declares its user: every node then keeps that name. */
+/** Whether the metadata may name the cluster file of a password, of ACLs or of members: every node then keeps that name. */
 export function allowsDeclaredUsers(features: ReadonlyMap<string, number>): boolean {
   return (features.get(METADATA_VERSION) ?? 0) >= RELEASE_0_4_LEVEL;
 }

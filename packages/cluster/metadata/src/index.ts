@@ -3,6 +3,7 @@ export * from './acls/acl.ts';
 export { selectAcls } from './acls/acl-filter.ts';
 export { AclSet } from './acls/acl-set.ts';
 export * from './acls/deciding-acl.ts';
+export * from './acls/declared-lists.ts';
 export * from './acls/teams.ts';
 export * from './configs/backup-config.ts';
 export * from './configs/balance-config.ts';

@@ -28,7 +28,7 @@ test('cluster apply: only own values that differ are set, and other settings sta
     acls: [],
     memberships: [],
     quotas: [],
-    ownUsers: [],
+    owned: undefined,
     configs: [{ ...CLUSTER, entries }],
   };
   expect(planChanges(declared({ config: { same: '1', inherited: '1', changed: '1' } }), present)).toEqual([
@@ -43,7 +43,7 @@ test('cluster apply: a list of ACLs replaces those of its user, and no others', 
     topics: [],
     configs: [],
     quotas: [],
-    ownUsers: [],
+    owned: undefined,
     memberships: [],
     acls,
   });
@@ -60,7 +60,7 @@ test('cluster apply: the lists of a team replace its members and ACLs, and no ot
   const memberships = ['ops', 'dev', 'other'].map((team) => ({ team, user: 'ann' }));
   const teams = [{ name: 'ops', members: ['bob'], acls: [] }, { name: 'dev' }];
   expect(
-    planChanges(declared({ teams }), { topics: [], configs: [], quotas: [], ownUsers: [], memberships, acls }),
+    planChanges(declared({ teams }), { topics: [], configs: [], quotas: [], owned: undefined, memberships, acls }),
   ).toMatchObject([
     { kind: 'add-member', membership: { team: 'ops', user: 'bob' } },
     { kind: 'remove-member', membership: { team: 'ops', user: 'ann' } },

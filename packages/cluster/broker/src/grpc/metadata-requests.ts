@@ -1,5 +1,6 @@
 import { checkCount, enforce, errorNumber, RequestError, type RpcHandler, unaryHandler } from '@moldau/base';
 import {
+  allowsDeclaredUsers,
   type ClusterImage,
   isCordoned,
   isReplicaOffline,
@@ -56,7 +57,11 @@ export function metadataHandlers(services: Services): RpcHandler[] {
     unaryHandler(ApiService.exportUsers, (request, call) => Promise.resolve(exportUsers(services, call, request))),
     unaryHandler(ApiService.describeScramCredentials, ({ users }, call) => {
       checkCurrent(requests.isCurrent);
-      return Promise.resolve({ users: describeScramCredentials(observer.image, authorizer.admit(call), users) });
+      const { image } = observer;
+      const described = describeScramCredentials(image, authorizer.admit(call), users);
+      const hasLists = users.length === 0 && allowsDeclaredUsers(image.features);
+      const declared = hasLists ? { lists: [...image.declaredLists.values()] } : undefined;
+      return Promise.resolve({ users: described, declared });
     }),
     unaryHandler(ApiService.describeQuorum, async (request, call) => {
       enforce(authorizer.admit(call).clusterRejection('describeQuorum'));

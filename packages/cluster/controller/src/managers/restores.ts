@@ -136,7 +136,10 @@ function checkFence(image: ClusterImage, fence: StorageCoordinatorFence = Storag
 
 function isSetting({ record }: MetadataRecord): boolean {
   if (record?.kind === 'config') return record.value.resourceType === 'group';
-  return record !== undefined && ['acl', 'membership', 'scramCredential', 'clientQuota'].includes(record.kind);
+  return (
+    record !== undefined &&
+    ['acl', 'membership', 'declaredList', 'scramCredential', 'clientQuota'].includes(record.kind)
+  );
 }
 
 function decided(records: readonly MetadataRecord[]): StorageDecision {

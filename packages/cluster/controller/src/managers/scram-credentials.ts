@@ -14,7 +14,7 @@ import { revocationRecords } from './user-revocations.ts';
 /** Maximum bytes of a salt or a salted password. Longer ones are not valid. */
 const SECRET_BYTES_MAX = 1024;
 /** Of a user, and of a cluster file. */
-const NAME_LENGTH_MAX = 255;
+export const NAME_LENGTH_MAX = 255;
 const MECHANISMS = ['sha-256', 'sha-512'] as const;
 /** Credentials changed by one request. Their keys are derived on the event loop. */
 const ITEMS_MAX = 100;

@@ -1,6 +1,6 @@
 /** What ends with a password or with its user, in the same batch. So the next user of that name inherits nothing. */
 import { userPrincipal } from '@moldau/base';
-import { aclKey, type ClusterImage, placeholderFor } from '@moldau/metadata';
+import { aclKey, type ClusterImage, declaredListKey, declaredListRecord, placeholderFor } from '@moldau/metadata';
 import type { Acl, MetadataRecord } from '@moldau/proto';
 import { checkAclChange } from './acls.ts';
 import { tokenRemoval } from './delegation-tokens.ts';
@@ -27,16 +27,26 @@ export function revocationRecords(image: ClusterImage, revocation: Revocation): 
     ({ owner, requester }) => principals.has(owner) || principals.has(requester),
   );
   const memberships = deleted.flatMap((user) => (image.teams.get(user) ?? []).map((team) => ({ team, user })));
+  // The principal of a user named * stands for all users.
+  const grantees = deleted.filter((user) => user !== '*').map(userPrincipal);
   return [
     ...tokens.map(tokenRemoval),
     ...memberships.map((value): MetadataRecord => ({ record: { kind: 'removeMembership', value } })),
-    ...grantRemovals(image, revocation),
+    ...grantRemovals(image, grantees, revocation),
+    ...grantees
+      .map((principal) => ({ principal, isMembers: false, file: '' }))
+      .filter((list) => image.declaredLists.has(declaredListKey(list)))
+      .map(declaredListRecord),
   ];
 }
 
-function grantRemovals({ acls }: ClusterImage, { deleted, needsPlaceholders }: Revocation): MetadataRecord[] {
-  // The principal of a user named * stands for all users.
-  const principals = new Set(deleted.filter((user) => user !== '*').map(userPrincipal));
+/** Removes the Allow ACLs of these principals. @throws RequestError if they are too many for one batch */
+export function grantRemovals(
+  { acls }: ClusterImage,
+  grantees: readonly string[],
+  { needsPlaceholders }: Pick<Revocation, 'needsPlaceholders'>,
+): MetadataRecord[] {
+  const principals = new Set(grantees);
   if (principals.size === 0) return [];
   const isRevoked = ({ permission, principal }: Acl): boolean => permission === 'allow' && principals.has(principal);
   const all = [...acls.values()];

@@ -45,6 +45,8 @@ export interface ClusterDelta {
   readonly acls: readonly Acl[];
   /** Names of users whose teams changed. */
   readonly teamMembers: readonly string[];
+  /** Keys of the lists whose cluster file changed. */
+  readonly declaredLists: readonly string[];
   /** Keys of entities with a changed quota. */
   readonly quotas: readonly string[];
   /** Ids of delegation tokens that changed. */

@@ -10,6 +10,7 @@ import type {
 } from '@moldau/base';
 import type {
   ConfigResourceType,
+  DeclaredListRecord,
   Demotion,
   MirrorRecord,
   QueueRecord,
@@ -84,6 +85,8 @@ export interface ClusterImage {
   readonly queues: ReadonlyMap<TopicId, readonly QueueRecord[]>;
   readonly acls: AclSet;
   readonly teams: TeamsByUser;
+  /** By {@link declaredListKey}. */
+  readonly declaredLists: ReadonlyMap<string, DeclaredListRecord>;
   /** By {@link quotaEntityKey}. */
   readonly quotas: ReadonlyMap<string, ClientQuotas>;
   /** Delegation tokens by id, including expired ones that are not removed yet. */
@@ -123,6 +126,7 @@ export const EMPTY_IMAGE: ClusterImage = {
   queues: new Map(),
   acls: AclSet.EMPTY,
   teams: new Map(),
+  declaredLists: new Map(),
   quotas: new Map(),
   tokens: new Map(),
   credentials: new Map(),

@@ -46,6 +46,7 @@ export function diffImages(before: ClusterImage, after: ClusterImage): ClusterDe
     mirrors: diffMirrors(before, after),
     acls: diffAcls(before, after),
     teamMembers: diffTeams(before, after),
+    declaredLists: diffDeclaredLists(before, after),
     quotas: diffQuotas(before, after),
     tokens: diffTokens(before, after),
     credentials: diffCredentials(before, after),
@@ -141,6 +142,10 @@ function diffTeams({ teams: before }: ClusterImage, { teams: after }: ClusterIma
   return changedKeys(before, after).filter(
     (user) => JSON.stringify(before.get(user)) !== JSON.stringify(after.get(user)),
   );
+}
+
+function diffDeclaredLists({ declaredLists: before }: ClusterImage, { declaredLists: after }: ClusterImage): string[] {
+  return changedKeys(before, after).filter((key) => before.get(key)?.file !== after.get(key)?.file);
 }
 
 function diffTokens({ tokens: before }: ClusterImage, { tokens: after }: ClusterImage): string[] {

@@ -19,6 +19,7 @@ import type {
   BrokerStateRecord,
   ClientQuotaRecord,
   ConfigRecord,
+  DeclaredListRecord,
   FeatureLevelRecord,
   Membership,
   MetadataRecord,
@@ -37,6 +38,7 @@ import type {
   VoterSeatRecord,
 } from '@moldau/proto';
 import type { AclSetEdit } from '../acls/acl-set.ts';
+import { declaredListKey } from '../acls/declared-lists.ts';
 import { READABLE_FEATURES, supportsFeature } from '../features.ts';
 import { type ClientQuotas, quotaEntityKey, quotaEntityOf } from './client-quotas.ts';
 import type { BrokerDelta, ClusterDelta, PartitionDelta } from './cluster-delta.ts';
@@ -101,6 +103,8 @@ export class ImageBuilder {
   readonly #aclsChanged: Acl[] = [];
   #teams: Map<string, readonly string[]> | undefined;
   readonly #teamMembersChanged = new Set<string>();
+  #declaredLists: Map<string, DeclaredListRecord> | undefined;
+  readonly #declaredListsChanged = new Set<string>();
   #quotas: Map<string, ClientQuotas> | undefined;
   readonly #quotasChanged = new Set<string>();
   #tokens: Map<string, DelegationToken> | undefined;
@@ -183,6 +187,9 @@ export class ImageBuilder {
       case 'removeMembership':
         this.#membership(record.value, { isMember: record.kind === 'membership' });
         return;
+      case 'declaredList':
+        this.#declaredList(record.value);
+        return;
       case 'clientQuota':
         this.#clientQuota(record.value);
         return;
@@ -246,6 +253,7 @@ export class ImageBuilder {
       queues: this.#queues ?? this.#base.queues,
       acls: this.#acls?.finish() ?? this.#base.acls,
       teams: this.#teams ?? this.#base.teams,
+      declaredLists: this.#declaredLists ?? this.#base.declaredLists,
       quotas: this.#quotas ?? this.#base.quotas,
       tokens: this.#tokens ?? this.#base.tokens,
       credentials: this.#credentials ?? this.#base.credentials,
@@ -266,6 +274,7 @@ export class ImageBuilder {
       mirrors: [...this.#mirrorsChanged],
       acls: this.#aclsChanged,
       teamMembers: [...this.#teamMembersChanged],
+      declaredLists: [...this.#declaredListsChanged],
       quotas: [...this.#quotasChanged],
       tokens: [...this.#tokensChanged],
       credentials: [...this.#credentialsChanged],
@@ -493,6 +502,14 @@ export class ImageBuilder {
     if (teams.length === 0) this.#teams.delete(user);
     else this.#teams.set(user, teams.sort());
     this.#teamMembersChanged.add(user);
+  }
+
+  #declaredList(list: DeclaredListRecord): void {
+    const key = declaredListKey(list);
+    this.#declaredLists ??= new Map(this.#base.declaredLists);
+    if (list.file === '') this.#declaredLists.delete(key);
+    else this.#declaredLists.set(key, list);
+    this.#declaredListsChanged.add(key);
   }
 
   #token(tokenId: string, token: DelegationToken | undefined): void {

@@ -10,6 +10,7 @@
  *     broker/ID                registerBroker, brokerState
  *     cluster, producer-ids    one record each
  *     config/TYPE/NAME         the resource's config records
+ *     declared/LIST/PRINCIPAL  declaredList
  *     feature/NAME             featureLevel
  *     mirror/NAME/PEER         mirror
  *     quota/ENTITY             the entity's clientQuota records
@@ -26,6 +27,7 @@
 import { ByteReader, ByteWriter, crc32c, type KeyValueChange, type KeyValueStore, utf8Encode } from '@moldau/base';
 import type { Acl, MetadataRecord } from '@moldau/proto';
 import { aclKey } from '../acls/acl.ts';
+import { declaredListRecord } from '../acls/declared-lists.ts';
 import { membershipRecord } from '../acls/teams.ts';
 import { decodeBatch, encodeBatch } from './apply-batch.ts';
 import type { ClusterDelta } from './cluster-delta.ts';
@@ -110,6 +112,7 @@ export class MetadataStore {
     for (const key of image.mirrors.keys()) putMirror(image, key, changes);
     for (const acl of image.acls.values()) putAcl(image, acl, changes);
     for (const user of image.teams.keys()) putTeams(image, user, changes);
+    for (const key of image.declaredLists.keys()) putDeclaredList(image, key, changes);
     for (const key of image.quotas.keys()) putQuotas(image, key, changes);
     for (const id of image.tokens.keys()) putToken(image, id, changes);
     for (const key of image.credentials.keys()) putCredential(image, key, changes);
@@ -187,6 +190,7 @@ function deltaChanges(delta: ClusterDelta, image: ClusterImage, changes: Changes
   for (const key of delta.mirrors) putMirror(image, key, changes);
   for (const acl of delta.acls) putAcl(image, acl, changes);
   for (const user of delta.teamMembers) putTeams(image, user, changes);
+  for (const key of delta.declaredLists) putDeclaredList(image, key, changes);
   for (const key of delta.quotas) putQuotas(image, key, changes);
   for (const id of delta.tokens) putToken(image, id, changes);
   for (const key of delta.credentials) putCredential(image, key, changes);
@@ -252,6 +256,11 @@ function putQuotas(image: ClusterImage, key: string, changes: Changes): void {
 function putTeams(image: ClusterImage, user: string, changes: Changes): void {
   const records = image.teams.get(user)?.map((team) => membershipRecord({ team, user }));
   changes.set(`teams/${user}`, records);
+}
+
+function putDeclaredList(image: ClusterImage, key: string, changes: Changes): void {
+  const list = image.declaredLists.get(key);
+  changes.set(`declared/${key}`, list === undefined ? undefined : [declaredListRecord(list)]);
 }
 
 function putToken(image: ClusterImage, id: string, changes: Changes): void {

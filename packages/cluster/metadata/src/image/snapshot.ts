@@ -7,6 +7,7 @@
  */
 import { ByteReader, ByteWriter, MalformedBytesError, splitBySize } from '@moldau/base';
 import { type MetadataBatch, MetadataRecord, type QueueRecord, type StoreRecord } from '@moldau/proto';
+import { declaredListRecord } from '../acls/declared-lists.ts';
 import { allMemberships, membershipRecord } from '../acls/teams.ts';
 import { decodeBatch, encodeBatch, METADATA_BATCH_VERSION } from './apply-batch.ts';
 import type { ClientQuotas } from './client-quotas.ts';
@@ -116,6 +117,7 @@ export function* imageToRecords(image: ClusterImage): IterableIterator<MetadataR
   for (const configs of image.configs.values()) yield* configRecords(configs);
   for (const queues of image.queues.values()) yield* queues.map(queueRecord);
   for (const value of image.mirrors.values()) yield { record: { kind: 'mirror', value } };
+  for (const list of image.declaredLists.values()) yield declaredListRecord(list);
   // A restore keeps this order, so the denials of a team never lack their members.
   yield* allMemberships(image.teams).map(membershipRecord);
   for (const value of image.acls.values()) yield { record: { kind: 'acl', value } };

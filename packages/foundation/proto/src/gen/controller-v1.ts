@@ -3,7 +3,7 @@ import type { StreamMethod, UnaryMethod } from '@moldau/base';
 import { lengthDelimitedEnd, readMapEntry, type MessageCodec, messageCodec, readNested, writeNested } from '../codec.ts';
 import { int64Read, int64Write } from '../int64.ts';
 import { type EnumCodec, enumCodec } from '../enum-codec.ts';
-import { Acl, BrokerList, DelegationTokenRecord, FeatureLevelRecord, FeatureRange, Membership, MetadataRecord, MirrorFence, MirrorItemEpoch, MirrorMove, MirrorRecord, MirrorScope, QueueRecord, QueueRules, QueueStart, QuotaEntityPart, RegisterBrokerRecord, RemoveScramCredentialRecord, ScramCredentialRecord, aclOperationCodec, aclPatternTypeCodec, aclPermissionCodec, aclResourceTypeCodec, configResourceTypeCodec, mirrorPhaseCodec, scramMechanismCodec, type AclOperation, type AclPatternType, type AclPermission, type AclResourceType, type ConfigResourceType, type MirrorPhase, type ScramMechanism } from './metadata-v1.ts';
+import { Acl, BrokerList, DeclaredListRecord, DelegationTokenRecord, FeatureLevelRecord, FeatureRange, Membership, MetadataRecord, MirrorFence, MirrorItemEpoch, MirrorMove, MirrorRecord, MirrorScope, QueueRecord, QueueRules, QueueStart, QuotaEntityPart, RegisterBrokerRecord, RemoveScramCredentialRecord, ScramCredentialRecord, aclOperationCodec, aclPatternTypeCodec, aclPermissionCodec, aclResourceTypeCodec, configResourceTypeCodec, mirrorPhaseCodec, scramMechanismCodec, type AclOperation, type AclPatternType, type AclPermission, type AclResourceType, type ConfigResourceType, type MirrorPhase, type ScramMechanism } from './metadata-v1.ts';
 
 const NO_BYTES = new Uint8Array(0);
 
@@ -4277,6 +4277,70 @@ export const AlterTeamsResponse: MessageCodec<AlterTeamsResponse> = messageCodec
   },
 });
 
+/** Makes all changes or none, and can be repeated. */
+export interface DeclareListsRequest {
+  /** Lists that get this file, or none. */
+  readonly declared: readonly DeclaredListRecord[];
+  /** Lists that lose their Allow ACLs or members, and their file. One that belongs to another file stays. */
+  readonly revoked: readonly DeclaredListRecord[];
+  /** As in AlterScramCredentialsRequest. */
+  readonly needsPlaceholders: boolean | undefined;
+}
+export const DeclareListsRequest: MessageCodec<DeclareListsRequest> = messageCodec<DeclareListsRequest>({
+  empty: () => ({ declared: [], revoked: [], needsPlaceholders: undefined }),
+  write(w, m) {
+    for (const item of m.declared) writeNested(w, 10, DeclaredListRecord, item);
+    for (const item of m.revoked) writeNested(w, 18, DeclaredListRecord, item);
+    if (m.needsPlaceholders !== undefined) w.uint32(24).bool(m.needsPlaceholders);
+  },
+  read(r, end) {
+    const declared: DeclaredListRecord[] = [];
+    const revoked: DeclaredListRecord[] = [];
+    let needsPlaceholders: boolean | undefined = undefined;
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          declared.push(readNested(r, DeclaredListRecord));
+          break;
+        case 18:
+          revoked.push(readNested(r, DeclaredListRecord));
+          break;
+        case 24:
+          needsPlaceholders = r.bool();
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { declared, revoked, needsPlaceholders };
+  },
+});
+
+export interface DeclareListsResponse {
+  readonly metadataOffset: number;
+}
+export const DeclareListsResponse: MessageCodec<DeclareListsResponse> = messageCodec<DeclareListsResponse>({
+  empty: () => ({ metadataOffset: 0 }),
+  write(w, m) {
+    if (m.metadataOffset !== 0) int64Write(w.uint32(8), m.metadataOffset);
+  },
+  read(r, end) {
+    let metadataOffset: number = 0;
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 8:
+          metadataOffset = int64Read(r);
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { metadataOffset };
+  },
+});
+
 export interface ScramOutcome {
   readonly user: string;
   readonly outcome: Outcome | undefined;
@@ -6001,6 +6065,8 @@ export const ControllerService: {
   /** From level 17 of metadata.version. */
   readonly importUsers: UnaryMethod<ImportUsersRequest, ImportUsersResponse>;
   readonly alterTeams: UnaryMethod<AlterTeamsRequest, AlterTeamsResponse>;
+  /** From level 19 of metadata.version. */
+  readonly declareLists: UnaryMethod<DeclareListsRequest, DeclareListsResponse>;
   /** From level 18 of metadata.version. */
   readonly alterMirror: UnaryMethod<AlterMirrorRequest, AlterMirrorResponse>;
   readonly describeFeatures: UnaryMethod<DescribeFeaturesRequest, DescribeFeaturesResponse>;
@@ -6062,6 +6128,7 @@ export const ControllerService: {
   alterScramCredentials: { kind: 'unary', path: '/moldau.controller.v1.Controller/AlterScramCredentials', request: AlterScramCredentialsRequest, response: AlterScramCredentialsResponse },
   importUsers: { kind: 'unary', path: '/moldau.controller.v1.Controller/ImportUsers', request: ImportUsersRequest, response: ImportUsersResponse },
   alterTeams: { kind: 'unary', path: '/moldau.controller.v1.Controller/AlterTeams', request: AlterTeamsRequest, response: AlterTeamsResponse },
+  declareLists: { kind: 'unary', path: '/moldau.controller.v1.Controller/DeclareLists', request: DeclareListsRequest, response: DeclareListsResponse },
   alterMirror: { kind: 'unary', path: '/moldau.controller.v1.Controller/AlterMirror', request: AlterMirrorRequest, response: AlterMirrorResponse },
   describeFeatures: { kind: 'unary', path: '/moldau.controller.v1.Controller/DescribeFeatures', request: DescribeFeaturesRequest, response: DescribeFeaturesResponse },
   updateFeatures: { kind: 'unary', path: '/moldau.controller.v1.Controller/UpdateFeatures', request: UpdateFeaturesRequest, response: UpdateFeaturesResponse },

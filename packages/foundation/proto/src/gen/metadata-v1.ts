@@ -108,6 +108,7 @@ export interface MetadataRecord {
     | { readonly kind: 'voterSeat'; readonly value: VoterSeatRecord }
     | { readonly kind: 'mirror'; readonly value: MirrorRecord }
     | { readonly kind: 'queue'; readonly value: QueueRecord }
+    | { readonly kind: 'declaredList'; readonly value: DeclaredListRecord }
     | undefined;
 }
 export const MetadataRecord: MessageCodec<MetadataRecord> = messageCodec<MetadataRecord>({
@@ -194,6 +195,9 @@ export const MetadataRecord: MessageCodec<MetadataRecord> = messageCodec<Metadat
         break;
       case 'queue':
         writeNested(w, 218, QueueRecord, m.record.value);
+        break;
+      case 'declaredList':
+        writeNested(w, 226, DeclaredListRecord, m.record.value);
         break;
     }
   },
@@ -282,6 +286,9 @@ export const MetadataRecord: MessageCodec<MetadataRecord> = messageCodec<Metadat
           break;
         case 218:
           record = { kind: 'queue', value: readNested(r, QueueRecord) };
+          break;
+        case 226:
+          record = { kind: 'declaredList', value: readNested(r, DeclaredListRecord) };
           break;
         default:
           r.skipType(tag & 7);
@@ -1702,6 +1709,48 @@ export const Membership: MessageCodec<Membership> = messageCodec<Membership>({
       }
     }
     return { team, user };
+  },
+});
+
+/**
+ * The cluster file that has last stated all ACLs of a principal, or all members of a team. It revokes them when it drops the
+ * principal.
+ */
+export interface DeclaredListRecord {
+  readonly principal: string;
+  /** Whether the list is that of the members. */
+  readonly isMembers: boolean;
+  /** The name of the file. Empty removes the record. */
+  readonly file: string;
+}
+export const DeclaredListRecord: MessageCodec<DeclaredListRecord> = messageCodec<DeclaredListRecord>({
+  empty: () => ({ principal: '', isMembers: false, file: '' }),
+  write(w, m) {
+    if (m.principal !== '') w.uint32(10).string(m.principal);
+    if (m.isMembers !== false) w.uint32(16).bool(m.isMembers);
+    if (m.file !== '') w.uint32(26).string(m.file);
+  },
+  read(r, end) {
+    let principal: string = '';
+    let isMembers: boolean = false;
+    let file: string = '';
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          principal = r.string();
+          break;
+        case 16:
+          isMembers = r.bool();
+          break;
+        case 26:
+          file = r.string();
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { principal, isMembers, file };
   },
 });
 

@@ -32,7 +32,7 @@ export type Config = Readonly<Record<string, string>>;
 
 /** The file of `cluster apply`: what a cluster must have. */
 export interface Declaration {
-  /** The cluster remembers under this name which users are the file's. Default: that of the file, without its ending. */
+  /** The cluster remembers under this name which users and teams are the file's. Default: that of the file, without its ending. */
   readonly name: string;
   /** Whether the file states its name. */
   readonly isNamed: boolean;
@@ -66,14 +66,14 @@ export interface DeclaredRights {
   /** With the grants, all ACLs of the user or team. Absent: they stay as they are. */
   readonly acls: readonly Acl[] | undefined;
   readonly grants: readonly QueueGrant[];
+  /** Whether others need the user or team too, so that it stays when the file drops it. */
+  readonly isShared: boolean;
 }
 
 interface DeclaredUser extends DeclaredRights {
   readonly name: string;
   /** The variable with the password. Absent for a user who logs in with a certificate or a token. */
   readonly passwordEnv: string | undefined;
-  /** Whether others need the user too, so that it stays when the file no longer names it. */
-  readonly isShared: boolean;
 }
 
 interface DeclaredTeam extends DeclaredRights {
@@ -136,6 +136,7 @@ const TEAM = z.strictObject({
   name: NAME,
   members: list(NAME, ITEMS_MAX).optional(),
   acls: list(ACL, ITEMS_MAX).optional(),
+  shared: z.boolean().default(false),
 });
 const WORD = z.string().transform((text) => text.toUpperCase().replaceAll('-', '_'));
 const ENTITY_PART = z
@@ -218,16 +219,19 @@ function userOf({ name, acls, passwordEnv, shared }: z.infer<typeof USER>): Decl
   return { name, passwordEnv: passwordEnv || undefined, isShared: shared, ...rightsOf(acls, principal) };
 }
 
-function teamOf({ name, members: users, acls }: z.infer<typeof TEAM>): DeclaredTeam {
+function teamOf({ name, members: users, acls, shared }: z.infer<typeof TEAM>): DeclaredTeam {
   const principal = parseTeam(name);
   if (name === principal) throw usageError(`write the team ${name} without Group:`);
   const members = users && [...new Set(users)].map((user) => ({ team: name, user }));
   const problem = members?.map(membershipProblem).find((each) => each !== undefined);
   if (problem !== undefined) throw usageError(`${principal}: ${problem}`);
-  return { name, members, ...rightsOf(acls, principal) };
+  return { name, members, isShared: shared, ...rightsOf(acls, principal) };
 }
 
-function rightsOf(entries: readonly z.infer<typeof ACL>[] | undefined, principal: string): DeclaredRights {
+function rightsOf(
+  entries: readonly z.infer<typeof ACL>[] | undefined,
+  principal: string,
+): Omit<DeclaredRights, 'isShared'> {
   const acls: Acl[] = [];
   const grants: QueueGrant[] = [];
   for (const { operation, ...entry } of entries ?? []) {

@@ -66,6 +66,7 @@ export const PERMISSIONS = {
   importUsers: { operation: 'alter', on: 'cluster' },
   describeTeams: { operation: 'describe', on: 'cluster' },
   alterTeams: { operation: 'alter', on: 'cluster' },
+  declareLists: { operation: 'alter', on: 'cluster' },
   describeAcls: { operation: 'describe', on: 'cluster' },
   createAcls: { operation: 'alter', on: 'cluster' },
   deleteAcls: { operation: 'alter', on: 'cluster' },

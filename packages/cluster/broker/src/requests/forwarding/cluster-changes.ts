@@ -1,6 +1,6 @@
 // Changes that need one permission on the cluster. Each names its action and says what the audit log gets.
 import { enforce, type UnaryMethod } from '@moldau/base';
-import { aclText, membershipText } from '@moldau/metadata';
+import { aclText, declaredListText, membershipText } from '@moldau/metadata';
 import {
   type AddVoterRequest,
   type AddVoterResponse,
@@ -17,6 +17,8 @@ import {
   ControllerService,
   type CreateAclsRequest,
   type CreateAclsResponse,
+  type DeclareListsRequest,
+  type DeclareListsResponse,
   type DeleteAclsRequest,
   type DeleteAclsResponse,
   type ElectLeadersRequest,
@@ -57,10 +59,7 @@ export const forwardAlterScramCredentials: Forward<AlterScramCredentialsRequest,
   onCluster(
     'alterUsers',
     ControllerService.alterScramCredentials,
-    (services, method, request, timeoutMs) => {
-      const needsPlaceholders = services.authorizer.policy.allowsIfNoAclFound;
-      return changeMetadata(services, method, { ...request, needsPlaceholders }, timeoutMs);
-    },
+    changeWithPlaceholders,
     ({ deletions, upsertions }, response) => {
       const outcomes = new Map(response?.outcomes.map(({ user, outcome }) => [user, outcome]));
       return [...deletions, ...upsertions].map(({ user, mechanism }, index) => ({
@@ -76,6 +75,13 @@ export const forwardAlterTeams: Forward<AlterTeamsRequest, AlterTeamsResponse> =
       resource: `${membershipText(each)}: ${index < additions.length ? 'add' : 'remove'}`,
     })),
   ),
+);
+
+export const forwardDeclareLists: Forward<DeclareListsRequest, DeclareListsResponse> = withAuthorizer(
+  onCluster('declareLists', ControllerService.declareLists, changeWithPlaceholders, ({ declared, revoked }) => [
+    ...declared.map((list) => ({ resource: `${declaredListText(list)}: cluster file ${list.file || '(none)'}` })),
+    ...revoked.map((list) => ({ resource: `${declaredListText(list)}: revoke` })),
+  ]),
 );
 
 export const forwardAlterClientQuotas: Forward<AlterClientQuotasRequest, AlterClientQuotasResponse> = onCluster(
@@ -200,6 +206,17 @@ function onCluster<Request, Response>(
       (response) => changesOf(request, response).map((change) => ({ ...change, action })),
     );
   };
+}
+
+/** Sends a change that may remove the last ACL of a resource. Only brokers know whether that opens it to everyone. */
+function changeWithPlaceholders<Request, Response extends { readonly metadataOffset: number }>(
+  services: Forwarding['services'],
+  method: UnaryMethod<Request, Response>,
+  request: Request,
+  timeoutMs?: number,
+): Promise<Response> {
+  const needsPlaceholders = services.authorizer.policy.allowsIfNoAclFound;
+  return changeMetadata(services, method, { ...request, needsPlaceholders }, timeoutMs);
 }
 
 function withAuthorizer<Request, Response>(forward: Forward<Request, Response>): Forward<Request, Response> {

@@ -392,6 +392,7 @@ export const GRPC_PROBES: readonly Probe[] = [
   ['DeleteAcls', ({ world }) => world.call(ApiService.deleteAcls, { filters: [ANY_ACL] })],
   ['DescribeTeams', ({ world }) => world.call(ApiService.describeTeams, {})],
   ['AlterTeams', ({ world }) => world.call(ApiService.alterTeams, { additions: [{ team: 'ops', user: 'bob' }] })],
+  ['DeclareLists', ({ world }) => world.call(ApiService.declareLists, {})],
   ['ExportUsers', ({ world }) => world.call(ApiService.exportUsers, {}), { gets: 'POLICY_VIOLATION' }],
   ['ImportUsers', ({ world }) => world.call(ApiService.importUsers, {}), { gets: 'POLICY_VIOLATION' }],
   ['DescribeScramCredentials', ({ world }) => world.call(ApiService.describeScramCredentials, {})],

@@ -21,6 +21,7 @@ const OF_MIRRORS = `
 | - | AppendMirrored | Alter on Cluster; Write on Topic |
 | - | PromoteMirrored | Alter on Cluster; Write on Topic |
 | - | ExportUsers | Describe on Cluster |
+| - | DeclareLists | Alter on Cluster |
 | - | ImportUsers | Alter on Cluster |
 `;
 const ROWS = [...(PAGE + OF_MIRRORS).matchAll(/^\| (?!Kafka API)(.*) \|$/gm)].map(([, cells = '']) =>

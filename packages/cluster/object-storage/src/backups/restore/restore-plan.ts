@@ -11,6 +11,7 @@ import {
   clusterConfigValue,
   configResourceKey,
   countDomains,
+  declaredListKey,
   imageToBatches,
   isCordoned,
   isInternalTopic,
@@ -111,6 +112,8 @@ function settingsOf(old: ClusterImage, { image, hasAuthorizer }: Target, warn: W
         return !image.acls.has(record.value);
       case 'membership':
         return !isMember(image.teams, record.value);
+      case 'declaredList':
+        return !image.declaredLists.has(declaredListKey(record.value));
       case 'scramCredential':
         return (
           !ownUsers.has(record.value.user) ||

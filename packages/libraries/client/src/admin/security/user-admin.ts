@@ -57,15 +57,6 @@ export async function describeUsers(
     .sort((left, right) => (left.name < right.name ? -1 : 1));
 }
 
-/** Returns the users whose password this cluster file has set. Over the Kafka protocol there are none. */
-export async function declaredUsers(source: ClientParts, file: string, options: AdminOptions): Promise<string[]> {
-  const users = await describeCredentials(source, [], options);
-  return users
-    .filter(({ credentials }) => credentials.some(({ declaredBy }) => declaredBy === file))
-    .map(({ user }) => user)
-    .sort();
-}
-
 /** @param declaredBy the cluster file to which the user is to belong; empty for none. Default: as before */
 export async function setPassword(
   source: ClientParts,

@@ -1,15 +1,18 @@
 import { counted } from '@moldau/base';
+import { declareLists, partsOf } from '@moldau/client/parts';
 import { idleTopicConfigs } from '@moldau/settings';
+import { EXIT } from '../../cli-error.ts';
 import type { Context } from '../../context.ts';
 import { type Declaration, readDeclaration } from '../../input/declaration.ts';
 import { readDocuments } from '../../input/documents.ts';
 import type { MoveOptions } from '../../moves/move-run.ts';
 import type { ListingSpec } from '../../output/listing.ts';
 import { type CurrentState, entriesOf, planChanges } from './apply/cluster-plan.ts';
-import { describeDeclared, untilBrokersRun } from './apply/cluster-state.ts';
+import { describeDeclared, reportUnknownOwners, untilBrokersRun } from './apply/cluster-state.ts';
 import { checkSteps, clusterSteps } from './apply/cluster-steps.ts';
 import { factorChanges, splitAtMoves } from './apply/factor-changes.ts';
 import { factorSteps, untilMoved } from './apply/factor-steps.ts';
+import { listChanges } from './apply/ownership.ts';
 import { withGrants } from './apply/queue-grants.ts';
 import { queueSteps } from './apply/queue-steps.ts';
 import { checkMinimums } from './apply/raised-minimums.ts';
@@ -63,13 +66,18 @@ export async function applyFile(context: Context, file: string, options: ApplyOp
       await listing.add([{ change, subject }]);
     }
   };
+  // The cluster remembers the lists before they are filled, so that a run which fails halfway leaves no right without its file.
+  const lists = present.owned ? listChanges(declared, present.owned) : [];
+  if (!isDryRun && lists.length > 0)
+    await declareLists(partsOf(await context.client()), { declared: lists }, context.call);
   await perform(steps);
   for (const plan of servicePlans) await perform(await plan());
   if (!isDryRun && (options.wait === true || after.length > 0)) await untilMoved(context, admin, declared);
   else if (!isDryRun && factors.length > 0)
     context.note('see the progress of the moves with npx moldau reassign status');
   await perform(await clusterSteps(context, admin, after));
-  return await listing.end();
+  const exitCode = await listing.end();
+  return (await reportUnknownOwners(context, declared, present)) ? EXIT.incomplete : exitCode;
 }
 
 function noteIdleConfigs(context: Context, { topics }: Declaration, present: CurrentState): void {
@@ -85,6 +93,7 @@ function noteIdleConfigs(context: Context, { topics }: Declaration, present: Cur
 
 async function confirmLosses(context: Context, steps: readonly Step[], file: string): Promise<void> {
   const users = steps.filter(({ change }) => change === 'delete-user');
+  const lists = steps.filter(({ change }) => change === 'revoke');
   const acls = steps.filter(({ change }) => change === 'delete-acl');
   const members = steps.filter(({ change }) => change === 'remove-member');
   const topics = steps.filter(({ change }) => change === 'remove-replicas');
@@ -93,6 +102,7 @@ async function confirmLosses(context: Context, steps: readonly Step[], file: str
     ...(users.length > 0
       ? [`${counted(users.length, 'user')} that ${file} no longer names, with all their rights`]
       : []),
+    ...(lists.length > 0 ? [`the grants and members of users and teams that ${file} no longer names`] : []),
     ...(acls.length > 0 ? [`${counted(acls.length, 'ACL')} that ${file} does not have`] : []),
     ...(members.length > 0 ? [counted(members.length, 'team membership')] : []),
     ...(topics.length > 0 ? [`replicas of ${counted(topics.length, 'topic')}`] : []),
@@ -100,7 +110,7 @@ async function confirmLosses(context: Context, steps: readonly Step[], file: str
   ];
   if (losses.length === 0) return;
   if (context.options.yes !== true)
-    for (const { subject } of [...users, ...acls, ...members, ...topics, ...queues]) context.note(subject);
+    for (const { subject } of [...users, ...lists, ...acls, ...members, ...topics, ...queues]) context.note(subject);
   await context.confirm(
     `this deletes ${losses.join(', and ')}. To undo it, apply a file that has them; replicas are then copied again`,
   );

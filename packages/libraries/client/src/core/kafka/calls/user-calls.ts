@@ -22,6 +22,7 @@ export const USER_CALLS: readonly KafkaCall[] = [
     const { errorCode, errorMessage, results } = await ask(describeUserScramCredentials, () => ({ users: wanted }));
     throwRejection(errorCode, errorMessage);
     return {
+      declared: undefined,
       users: results.map((result) => ({
         user: result.user,
         outcome: outcomeOf(result),

@@ -6,12 +6,14 @@ import type {
   TeamMembership,
   TopicDescription,
 } from '@moldau/client';
+import type { OwnedRights } from '@moldau/client/parts';
 import { aclText, membershipsWithout, teamPrincipal } from '@moldau/metadata';
 import { keptValue } from '@moldau/settings';
 import { usageError } from '../../../cli-error.ts';
 import { parsePrincipal } from '../../../input/acl-rights.ts';
 import type { Config, Declaration, DeclaredTopic } from '../../../input/declaration.ts';
 import { entityText } from '../../../input/quotas.ts';
+import { type Removal, removals } from './ownership.ts';
 
 /** The current state of what a declaration names. */
 export interface CurrentState {
@@ -20,8 +22,8 @@ export interface CurrentState {
   readonly acls: readonly Acl[];
   readonly memberships: readonly TeamMembership[];
   readonly quotas: readonly QuotaAlteration[];
-  /** The users whose password a file of this name has set last. */
-  readonly ownUsers: readonly string[];
+  /** What belongs to a file of this name. Undefined if the cluster cannot tell. */
+  readonly owned: OwnedRights | undefined;
 }
 
 /** One request that brings the cluster closer to the declaration. */
@@ -36,7 +38,7 @@ export type Change =
       readonly passwordEnv: string;
       readonly declaredBy: string | undefined;
     }
-  | { readonly kind: 'delete-user'; readonly name: string }
+  | Removal
   | { readonly kind: 'add-member' | 'remove-member'; readonly membership: TeamMembership }
   | { readonly kind: 'create-acl' | 'delete-acl'; readonly acl: Acl };
 
@@ -74,36 +76,16 @@ export function planChanges(declaration: Declaration, present: CurrentState): Ch
       (membership): Change => ({ kind: 'remove-member', membership }),
     ),
     ...without(ownedAcls, declaredAcls).map((acl): Change => ({ kind: 'delete-acl', acl })),
-    ...removedUsers(declaration, present).map((name): Change => ({ kind: 'delete-user', name })),
+    ...(present.owned ? removals(declaration, present.owned) : []),
   ];
 }
 
 /** The file gives up a shared user that was its own, and leaves that of another file as it is. */
-function passwordChanges({ name: file, users }: Declaration, { ownUsers }: CurrentState): Change[] {
+function passwordChanges({ name: file, users }: Declaration, { owned }: CurrentState): Change[] {
   return users.flatMap(({ name, passwordEnv, isShared }): Change[] => {
-    const declaredBy = !isShared ? file : ownUsers.includes(name) ? '' : undefined;
+    const declaredBy = !isShared ? file : owned?.users.includes(name) ? '' : undefined;
     return passwordEnv === undefined ? [] : [{ kind: 'set-password', name, passwordEnv, declaredBy }];
   });
-}
-
-/**
- * @throws CliError if they may be those of another file with the same file name; or if a team has one of them, because the
- * next run would give the name its rights again
- */
-function removedUsers({ name: file, isNamed, users, teams }: Declaration, { ownUsers }: CurrentState): string[] {
-  const removed = ownUsers.filter((own) => !users.some(({ name }) => name === own));
-  if (!isNamed && removed.length > 0 && removed.length === ownUsers.length) {
-    throw usageError(
-      `a file called ${file} has created users, such as ${removed[0]}, and this one has none of them: nothing was changed`,
-      `if that was another file, give this one a name of its own in the field "name"; to delete those users, set that field to "${file}"`,
-    );
-  }
-  const member = teams.flatMap(({ members }) => members ?? []).find(({ user }) => removed.includes(user));
-  if (member === undefined) return removed;
-  throw usageError(
-    `the user ${member.user} is missing in users, but is a member of the team ${member.team}: nothing was changed`,
-    'remove the user from the team too, or list it in users again',
-  );
 }
 
 function topicChanges(topic: DeclaredTopic, present: CurrentState): Change[] {

@@ -1,12 +1,16 @@
 import { setTimeout as delay } from 'node:timers/promises';
+import { RAISE_LEVEL_COMMAND, userPrincipal } from '@moldau/base';
 import type { Admin, ConfigTarget } from '@moldau/client';
-import { declaredUsers, partsOf, unlessError } from '@moldau/client/parts';
+import { type OwnedRights, ownedRights, partsOf, unlessError } from '@moldau/client/parts';
+import { teamPrincipal } from '@moldau/metadata';
 import { CliError, EXIT } from '../../../cli-error.ts';
 import type { Context } from '../../../context.ts';
 import type { Declaration } from '../../../input/declaration.ts';
 import { CLUSTER, type CurrentState } from './cluster-plan.ts';
+import { namedPrincipals } from './ownership.ts';
 
 const BROKERS_POLL_MS = 250;
+const NAMES_SHOWN_MAX = 20;
 
 /** Besides the file's own users, asks only for what is declared, so that a file without ACLs needs no authorizer and no right to see them. */
 export async function describeDeclared(
@@ -28,19 +32,52 @@ export async function describeDeclared(
     // This also fails if the cluster would not apply the ACLs of teams.
     memberships: teams.length === 0 ? [] : (await admin.describeTeams(call)).memberships,
     acls: [...users, ...teams].some(({ acls }) => acls !== undefined) ? await admin.describeAcls({}, call) : [],
-    ownUsers: await ownUsers(context, declaration),
+    owned: await ownedBy(context, declaration),
   };
 }
 
 /** A file without users may have lost its last one. Whoever may not even see users has made none with it. */
-async function ownUsers(context: Context, { name, users }: Declaration): Promise<string[]> {
-  const hasPasswords = users.some(({ passwordEnv }) => passwordEnv !== undefined);
-  if ((await context.target()).bootstrap.some((address) => address.startsWith('kafka://'))) {
-    if (hasPasswords) context.note('over kafka:// the file deletes no users: use a gRPC listener, or user delete');
-    return [];
-  }
-  const found = declaredUsers(partsOf(await context.client()), name, context.call);
-  return (await unlessError('CLUSTER_AUTHORIZATION_FAILED', found)) ?? [];
+async function ownedBy(context: Context, { name }: Declaration): Promise<OwnedRights | undefined> {
+  if (await isOverKafka(context)) return undefined;
+  return await unlessError(
+    'CLUSTER_AUTHORIZATION_FAILED',
+    ownedRights(partsOf(await context.client()), name, context.call),
+  );
+}
+
+/**
+ * Tells of users and teams that an earlier version of the file may have had, if the cluster cannot say. Returns whether the run is
+ * incomplete for that. It is not before level 19, because the deployments of a rolling upgrade must pass.
+ */
+export async function reportUnknownOwners(
+  context: Context,
+  declaration: Declaration,
+  { owned, acls, memberships }: CurrentState,
+): Promise<boolean> {
+  if (owned !== undefined) return false;
+  const hasPasswords = declaration.users.some(({ passwordEnv }) => passwordEnv !== undefined);
+  const users = hasPasswords ? await (await context.admin()).describeUsers([], context.call) : [];
+  const principals = new Set([
+    ...users.map(({ name }) => userPrincipal(name)),
+    ...acls.filter(({ permission }) => permission === 'allow').map(({ principal }) => principal),
+    ...memberships.map(({ team }) => teamPrincipal(team)),
+  ]);
+  const named = namedPrincipals(declaration);
+  const others = [...principals].filter((principal) => !named.has(principal)).sort();
+  if (others.length === 0) return false;
+  const isIncomplete = await isOverKafka(context);
+  const shown = `${others.slice(0, NAMES_SHOWN_MAX).join(', ')}${others.length > NAMES_SHOWN_MAX ? ', ...' : ''}`;
+  const [where, remedy] = isIncomplete
+    ? ['over kafka://', 'Use a gRPC listener; or remove those that must go, and list the others with shared: true']
+    : ['below level 19', `Remove those that must go, and run ${RAISE_LEVEL_COMMAND}`];
+  context.warn(
+    `${where} the cluster cannot tell whether the file has dropped these users and teams, so they keep their rights: ${shown}. ${remedy}`,
+  );
+  return isIncomplete;
+}
+
+async function isOverKafka(context: Context): Promise<boolean> {
+  return (await context.target()).bootstrap.some((address) => address.startsWith('kafka://'));
 }
 
 /** @throws CliError after the time of `--timeout` */

@@ -7,8 +7,8 @@ import {
   type NewTopicSpec,
   PartialFailureError,
 } from '@moldau/client';
-import { partsOf, setPassword } from '@moldau/client/parts';
-import { aclText, membershipText } from '@moldau/metadata';
+import { declareLists, partsOf, setPassword } from '@moldau/client/parts';
+import { aclText, declaredListText, membershipText } from '@moldau/metadata';
 import { CliError, EXIT } from '../../../cli-error.ts';
 import { readSecret } from '../../../connection/secret.ts';
 import type { Context } from '../../../context.ts';
@@ -100,6 +100,13 @@ async function requestOf(
     }
     case 'delete-user':
       return { subject: change.name, run: () => admin.deleteUsers([change.name], call) };
+    case 'revoke': {
+      const parts = partsOf(await context.client());
+      return {
+        subject: declaredListText(change.list),
+        run: () => declareLists(parts, { revoked: [change.list] }, call),
+      };
+    }
     case 'add-member':
     case 'remove-member': {
       const method = change.kind === 'add-member' ? 'addTeamMembers' : 'removeTeamMembers';
