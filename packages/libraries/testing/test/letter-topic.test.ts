@@ -28,6 +28,12 @@ test.each(['-1', '86400000'])('dead-letter topic: with retention.ms=%s a writer 
   await expect(topic.admit(1)).resolves.toBeUndefined();
 });
 
-test('dead-letter topic: a writer that may only write goes on', async () => {
-  await expect((await openWith('unseen', ['write'])).admit(1)).resolves.toBeUndefined();
+test('dead-letter topic: a writer that cannot see the retention refuses', async () => {
+  await expect(openWith('unseen', ['write'])).rejects.toThrow('lacks DescribeConfigs');
+});
+
+test('dead-letter topic: so does its creator, who would otherwise fail only at its second start', async () => {
+  const on = { principal: 'User:*', resourceType: 'topic', resourceName: 'made' } as const;
+  await client.admin().createAcls((['create', 'write'] as const).map((operation) => ({ ...on, operation })));
+  await expect(LetterTopic.open(client, { name: 'made' })).rejects.toThrow('lacks DescribeConfigs');
 });

@@ -31,6 +31,7 @@ export class LetterTopic {
   /** Creates the topic, or ends the retention that it has from the cluster's defaults. @throws MoldauError */
   static async open(client: Owner, topic: NewTopicSpec): Promise<LetterTopic> {
     const isNew = await createTopicIfMissing(client, { ...topic, preferredConfigs: KEEPING });
+    if (isNew) await checkRightToLook(client, topic.name);
     const expires = !isNew && (await endDefaultRetention(client, topic.name));
     return new LetterTopic(client, topic.name, expires ? Number.POSITIVE_INFINITY : 0);
   }
@@ -68,7 +69,23 @@ export class LetterTopic {
   }
 }
 
-/** Returns whether the topic is known to have a retention afterwards. @throws MoldauError that may pass, or for a missing right to end it */
+/** The next start needs this right, so the first one shows that it is missing. @throws MoldauError */
+async function checkRightToLook(client: Owner, name: string): Promise<void> {
+  try {
+    await client.admin().describeConfigs([{ type: 'topic', name }]);
+  } catch (err) {
+    if (!(err instanceof MoldauError)) throw err;
+    // Any other answer passed the check of rights, or comes from a broker that does not know the new topic yet.
+    if (err.code === 'TOPIC_AUTHORIZATION_FAILED') throw unseenRetention(name, err);
+  }
+}
+
+function unseenRetention(topic: string, cause: MoldauError): MoldauError {
+  const message = `this client lacks DescribeConfigs on the dead-letter topic ${topic}, and cannot tell whether its letters would expire: grant that right`;
+  return new MoldauError(cause.code, message, { topic, cause });
+}
+
+/** Returns whether the topic is known to have a retention afterwards. @throws MoldauError that may pass, or for a missing right */
 async function endDefaultRetention(client: Owner, name: string): Promise<boolean> {
   let expires = false;
   try {
@@ -82,11 +99,12 @@ async function endDefaultRetention(client: Owner, name: string): Promise<boolean
     return false;
   } catch (err) {
     if (!(err instanceof MoldauError) || err.retriable) throw err;
-    // Without DescribeConfigs nothing is known, and a service that limits retention leaves no remedy.
-    if (expires && err.code === 'TOPIC_AUTHORIZATION_FAILED') {
+    if (err.code === 'TOPIC_AUTHORIZATION_FAILED') {
+      if (!expires) throw unseenRetention(name, err);
       const message = `the letters in ${name} would expire with the cluster's default retention, and this client lacks AlterConfigs on that topic to end it: grant that, or run npx moldau topic config set ${name} retention.ms=-1 retention.bytes=-1`;
       throw new MoldauError(err.code, message, { topic: name, cause: err });
     }
+    // A service that limits retention, or hides it, leaves no remedy.
     const reason = 'its letters expire unless it has retention.ms=-1, which this client could not ensure';
     client.ports.logger.warn('client.dead_letters_may_expire', { topic: name, reason, err });
     return expires;
