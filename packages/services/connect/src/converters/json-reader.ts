@@ -57,9 +57,7 @@ export function readSchema(node: Node | undefined): Schema {
     ...(typeof doc === 'string' && { doc }),
     ...(isObject(parameters) && { parameters: Object.fromEntries(Object.entries(parameters).map(readParameter)) }),
   };
-  return fallback === undefined || fallback === null
-    ? schema
-    : { ...schema, default: readValue(fallback, schema, true) };
+  return fallback === undefined || fallback === null ? schema : { ...schema, default: readValue(fallback, schema) };
 }
 
 function readShape({ type, items, keys, values, fields }: ObjectNode): Schema {
@@ -88,30 +86,46 @@ function readParameter([name, value]: readonly [string, Node]): [string, string]
   return [name, value];
 }
 
+interface ReadRules {
+  /** Whether null becomes the default of its schema. */
+  readonly usesDefaults: boolean;
+  /** Whether a property that the schema lacks is left out. Default: it is refused, unless it is null. */
+  readonly dropsUndeclared?: boolean;
+}
+
 /** Returns the value that a node has under a schema. Throws `DataError`. */
-export function readValue(node: Node | undefined, schema: Schema, usesDefaults: boolean): Value {
-  if (node === undefined || node === null) return insteadOfNull(schema, usesDefaults);
+export function readValue(node: Node | undefined, schema: Schema, rules: ReadRules = { usesDefaults: true }): Value {
+  if (node === undefined || node === null) return insteadOfNull(schema, rules.usesDefaults);
   if (schema.type === 'array') {
     if (!isArray(node)) throw mismatch('an array', toPlainValue(node));
-    return node.map((item) => readValue(item, schema.items, usesDefaults));
+    return node.map((item) => readValue(item, schema.items, rules));
   }
   if (schema.type === 'map') {
     return new Map(
-      pairsOf(node).map(([key, item]) => [
-        readValue(key, schema.keys, usesDefaults),
-        readValue(item, schema.values, usesDefaults),
-      ]),
+      pairsOf(node).map(([key, item]) => [readValue(key, schema.keys, rules), readValue(item, schema.values, rules)]),
     );
   }
   if (schema.type === 'struct') {
     if (!isObject(node)) throw mismatch('an object', toPlainValue(node));
+    if (rules.dropsUndeclared !== true) checkDeclared(node, schema.fields);
     const read = ({ name, schema: own }: Field): Value =>
-      readValue(Object.hasOwn(node, name) ? node[name] : null, own, usesDefaults);
+      readValue(Object.hasOwn(node, name) ? node[name] : null, own, rules);
     return Object.fromEntries(schema.fields.map((field) => [field.name, inField(field.name, () => read(field))]));
   }
   if (schema.name !== LOGICAL.decimal) return readPrimitive(toPlainValue(node), schema.type);
   if (typeof node === 'string') return decimalFromBytes(readBytes(node), schema);
   return decimalText(node instanceof Literal ? node.text : node, schema);
+}
+
+function checkDeclared(node: ObjectNode, fields: readonly Field[]): void {
+  const declaredCount = fields.reduce((count, { name }) => count + Number(Object.hasOwn(node, name)), 0);
+  if (Object.keys(node).length === declaredCount) return;
+  const declared = new Set(fields.map(({ name }) => name));
+  // The name is a part of the record, so the error does not quote it.
+  if (Object.entries(node).some(([name, value]) => value !== null && !declared.has(name)))
+    throw new DataError(
+      'An object has a property that its schema does not declare, and that would be lost. Declare it. JsonSchemaConverter leaves it out with json.fail.unknown.properties=false.',
+    );
 }
 
 function pairsOf(node: Node): readonly (readonly Node[])[] {

@@ -101,7 +101,7 @@ function schemaMembers(schema: Schema, style: JsonStyle, depth: number): string 
 
 function schemaReader(content: string, { usesDefaults }: JsonStyle, parse: typeof parseJson): (text: string) => Data {
   const read = (node: Node | undefined, schema: Schema): Data => ({
-    value: readValue(node, schema, usesDefaults),
+    value: readValue(node, schema, { usesDefaults }),
     schema,
   });
   if (content !== '') {

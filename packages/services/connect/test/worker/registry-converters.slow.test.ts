@@ -64,6 +64,27 @@ async function foreign(subject: string, type: SchemaType, json: object | string,
 }
 
 describe('registry converters', () => {
+  test('Protobuf: a time keeps all its digits, or is refused', async () => {
+    const text =
+      'syntax = "proto3"; import "google/protobuf/timestamp.proto"; message M { google.protobuf.Timestamp at = 1; }';
+    const bytes = await foreign('fine-value', 'PROTOBUF', text, { at: '2024-01-01T00:00:00.000007Z' });
+    await expect(converter('Protobuf').decode(bytes)).rejects.toThrow(/"at".*finer time.precision/);
+    expect(await converter('Protobuf', { 'time.precision': 'microseconds' }).decode(bytes)).toMatchObject({
+      value: { at: 1_704_067_200_000_007 },
+      schema: { fields: [{ schema: { name: 'io.debezium.time.MicroTimestamp' } }] },
+    });
+    const { value } = await converter('Protobuf', { 'time.precision': 'nanoseconds' }).decode(bytes);
+    expect(value).toEqual({ at: 1_704_067_200_000_007_000n });
+  });
+
+  test('JSON Schema: a property that is not declared is refused, unless it may be left out', async () => {
+    const schema = { type: 'object', properties: { id: { type: 'integer' } } };
+    const bytes = await foreign('open-value', 'JSON', schema, { id: 1, note: 'more' });
+    await expect(converter('JsonSchema').decode(bytes)).rejects.toThrow('does not declare');
+    const lenient = converter('JsonSchema', { 'json.fail.unknown.properties': 'false' });
+    expect((await lenient.decode(bytes)).value).toEqual({ id: 1 });
+  });
+
   test('an exact number without a schema keeps its digits in a decimal, and becomes a double in a double', async () => {
     const fields = [
       { name: 'sum', type: ['null', { type: 'bytes', logicalType: 'decimal', precision: 20, scale: 2 }] },

@@ -21,7 +21,7 @@ export function connectSchema(node: JsonNode, extent: MappingBudget = new Mappin
     const described: Schema = { ...shape, ...(doc !== undefined && { doc }), ...factsOf(json, shape.parameters) };
     const schema = title !== undefined && isSuitableName(title, described) ? { ...described, name: title } : described;
     const given = json['default'] ?? null;
-    const fallback = (): Schema['default'] => readValue(parseNode(stringifyJson(given)), schema, true);
+    const fallback = (): Schema['default'] => readValue(parseNode(stringifyJson(given)), schema);
     // JSON Schema does not require a default to fit.
     return given === null || problemOf(fallback) !== undefined ? schema : { ...schema, default: fallback() };
   });

@@ -15,7 +15,10 @@ import type { JSON_FIELDS, RegistrySettings } from './settings.ts';
 
 /** Returns the format of JsonSchemaConverter. */
 export function jsonFormat(config: ConfigOf<typeof JSON_FIELDS> & RegistrySettings, exactNumbers = false): Format {
-  const usesDefaults = !config['ignore.default.for.nullables'];
+  const rules = {
+    usesDefaults: !config['ignore.default.for.nullables'],
+    dropsUndeclared: !config['json.fail.unknown.properties'],
+  };
   const style = { decimals: config['decimal.format'], usesDefaults: false, namesPairs: true };
   return {
     type: 'JSON',
@@ -31,7 +34,7 @@ export function jsonFormat(config: ConfigOf<typeof JSON_FIELDS> & RegistrySettin
         if (config['json.fail.invalid.schema']) checkPayload(source, payload);
         if (schema === undefined)
           return { value: exactNumbers ? parseExactJson(utf8Text(payload)) : source.decode(payload) };
-        return { value: readValue(parseNode(utf8Text(payload)), schema, usesDefaults), schema };
+        return { value: readValue(parseNode(utf8Text(payload)), schema, rules), schema };
       };
     },
   };

@@ -1,11 +1,10 @@
 /** Reads a message of Protobuf as a schema of Connect. The fields of a oneof are optional fields of their message. */
 
-import { DAY_MS, formatDecimal, NUMBER_LENGTH_MAX, unscaledFromBytes, unscaledToBytes } from '@moldau/base';
+import { formatDecimal, NUMBER_LENGTH_MAX, unscaledFromBytes, unscaledToBytes } from '@moldau/base';
 import { ProtobufSchema, type ProtoField, type ProtoMessage, type ProtoType, type RawObject } from '@moldau/schemas';
 import { DataError } from '../../data/data-error.ts';
 import { decimalBytes, decimalText, floatOf } from '../../data/numbers.ts';
 import type { PrimitiveType, Schema, Value } from '../../data/schema.ts';
-import { dateOf, timeSchema, timeToMs } from '../../data/time.ts';
 import { parseNode, readValue } from '../json-reader.ts';
 import {
   arrayMapping,
@@ -20,8 +19,14 @@ import {
   withFacts,
   write,
 } from './mapping.ts';
+import { type TimePrecision, timeMapping } from './protobuf-times.ts';
 
 type Meta = ReadonlyMap<string, string>;
+
+interface Scope {
+  readonly budget: MappingBudget;
+  readonly precision: TimePrecision;
+}
 
 const WRAPPER = /^google\.protobuf\.(Double|Float|U?Int(32|64)|Bool|String|Bytes)Value$/;
 const UNNAMED = /(^|\.)ConnectDefault\d+$/;
@@ -31,87 +36,35 @@ const ZEROS: Readonly<Partial<Record<Schema['type'], Value>>> = {
   bytes: new Uint8Array(0),
 };
 
-const TIMES: ReadonlyMap<string, Mapping> = new Map<string, Mapping>([
-  [
-    'google.protobuf.Timestamp',
-    {
-      schema: timeSchema('timestamp'),
-      read: (raw) => dateOf(numberField(raw, 'seconds') * 1000 + Math.floor(numberField(raw, 'nanos') / 1e6)).getTime(),
-      write(value) {
-        const ms = timeToMs(value, 'timestamp');
-        const seconds = Math.floor(ms / 1000);
-        return { seconds, nanos: (ms - seconds * 1000) * 1e6 };
-      },
-    },
-  ],
-  [
-    'google.type.Date',
-    {
-      schema: timeSchema('date'),
-      read(raw) {
-        const date = dateOf(
-          new Date(0).setUTCFullYear(numberField(raw, 'year'), numberField(raw, 'month') - 1, numberField(raw, 'day')),
-        );
-        if (date.getUTCMonth() + 1 !== numberField(raw, 'month'))
-          throw new DataError('The date is not a day of the calendar.');
-        return date.getTime() / DAY_MS;
-      },
-      write(value) {
-        const date = dateOf(timeToMs(value, 'date'));
-        return { year: date.getUTCFullYear(), month: date.getUTCMonth() + 1, day: date.getUTCDate() };
-      },
-    },
-  ],
-  [
-    'google.type.TimeOfDay',
-    {
-      schema: timeSchema('time'),
-      read: (raw) =>
-        ((numberField(raw, 'hours') * 60 + numberField(raw, 'minutes')) * 60 + numberField(raw, 'seconds')) * 1000 +
-        Math.floor(numberField(raw, 'nanos') / 1e6),
-      write(value) {
-        const ms = timeToMs(value, 'time');
-        const seconds = Math.floor(ms / 1000);
-        return {
-          hours: Math.floor(seconds / 3600),
-          minutes: Math.floor(seconds / 60) % 60,
-          seconds: seconds % 60,
-          nanos: (ms % 1000) * 1e6,
-        };
-      },
-    },
-  ],
-]);
-
 /** Returns the mapping of a message. Throws `UnmappableError`. */
-export function protobufMapping(message: ProtoMessage): Mapping {
-  return typeMapping(message, new Map(), new MappingBudget());
+export function protobufMapping(message: ProtoMessage, precision: TimePrecision = 'milliseconds'): Mapping {
+  return typeMapping(message, new Map(), { budget: new MappingBudget(), precision });
 }
 
-function typeMapping(type: ProtoType, meta: Meta, extent: MappingBudget): Mapping {
-  return extent.within(() => {
+function typeMapping(type: ProtoType, meta: Meta, scope: Scope): Mapping {
+  return scope.budget.within(() => {
     if (type.kind !== 'message') return withMeta(scalarMapping(type.kind, meta), meta);
-    const time = type.isBuiltIn ? TIMES.get(type.name) : undefined;
+    const time = type.isBuiltIn ? timeMapping(type.name, scope.precision) : undefined;
     if (time !== undefined) return time;
     if (type.isBuiltIn && type.name === 'confluent.type.Decimal') return decimalMapping(meta);
     const own = ProtobufSchema.metaOf(type);
     const [first] = type.fields;
     if (first !== undefined && type.isBuiltIn && WRAPPER.test(type.name))
-      return wrapperMapping(first.name, typeMapping(first.type, meta, extent));
+      return wrapperMapping(first.name, typeMapping(first.type, meta, scope));
     if (first !== undefined && type.fields.length === 1 && own.has('connect.wrapper'))
-      return wrapperMapping(first.name, fieldMapping(first, extent));
-    const fields = new Map(type.fields.map((field) => [field.name, withDefault(fieldMapping(field, extent), field)]));
+      return wrapperMapping(first.name, fieldMapping(first, scope));
+    const fields = new Map(type.fields.map((field) => [field.name, withDefault(fieldMapping(field, scope), field)]));
     return withMeta(structMapping(UNNAMED.test(type.name) ? undefined : type.name, fields), own);
   });
 }
 
-function fieldMapping(field: ProtoField, extent: MappingBudget): Mapping {
+function fieldMapping(field: ProtoField, scope: Scope): Mapping {
   const meta = ProtobufSchema.metaOf(field);
   const { type, label } = field;
   const [key, value] = label === 'map' && type.kind === 'message' ? type.fields : [];
   if (key !== undefined && value !== undefined)
-    return entriesMapping(typeMapping(key.type, new Map(), extent), typeMapping(value.type, meta, extent));
-  const mapping = typeMapping(type, meta, extent);
+    return entriesMapping(typeMapping(key.type, new Map(), scope), typeMapping(value.type, meta, scope));
+  const mapping = typeMapping(type, meta, scope);
   return label === 'repeated'
     ? arrayMapping(mapping)
     : withFacts(mapping, { optional: label === 'optional' || undefined });
@@ -120,7 +73,7 @@ function fieldMapping(field: ProtoField, extent: MappingBudget): Mapping {
 /** Gives a field without presence its zero value as the default, which lets a sink add its column. */
 function withDefault(mapping: Mapping, field: ProtoField): Mapping {
   const text = ProtobufSchema.metaOf(field).get('connect.default');
-  if (text !== undefined) return withFacts(mapping, { default: readValue(parseNode(text), mapping.schema, true) });
+  if (text !== undefined) return withFacts(mapping, { default: readValue(parseNode(text), mapping.schema) });
   if (field.label !== 'implicit') return mapping;
   return withFacts(mapping, {
     default: field.type.kind === 'enum' ? field.type.first : (ZEROS[mapping.schema.type] ?? 0),
@@ -170,7 +123,7 @@ function decimalMapping(meta: Meta): Mapping {
   return {
     schema: hasScale ? { ...plain, parameters } : { type: 'string' },
     read(raw) {
-      const [bytes, scale] = [(raw as RawObject)['value'] as Uint8Array, numberField(raw, 'scale')];
+      const [bytes, scale] = [(raw as RawObject)['value'] as Uint8Array, Number((raw as RawObject)['scale'])];
       if (Math.max(bytes.length, Math.abs(scale)) > NUMBER_LENGTH_MAX)
         throw new DataError(`A decimal has more than ${NUMBER_LENGTH_MAX} bytes or places.`);
       return decimalText(formatDecimal({ unscaled: unscaledFromBytes(bytes), scale }), plain);
@@ -181,8 +134,4 @@ function decimalMapping(meta: Meta): Mapping {
       return { value: unscaledToBytes(unscaled), precision: String(unscaled).replace('-', '').length, scale };
     },
   };
-}
-
-function numberField(message: unknown, name: string): number {
-  return Number((message as RawObject)[name]);
 }

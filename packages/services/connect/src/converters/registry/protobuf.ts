@@ -29,7 +29,7 @@ export function protobufFormat(config: ConfigOf<typeof PROTOBUF_FIELDS>): Format
     },
     reader(schema, messageIndexes) {
       const file = asProtobuf(schema);
-      const mapping = ifMappable(() => protobufMapping(file.message(messageIndexes)));
+      const mapping = ifMappable(() => protobufMapping(file.message(messageIndexes), config['time.precision']));
       if (mapping === undefined) return (payload) => ({ value: file.decode(payload, messageIndexes) });
       return (payload) => ({ value: read(mapping, file.decodeRaw(payload, messageIndexes)), schema: mapping.schema });
     },

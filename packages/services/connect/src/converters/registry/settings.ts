@@ -95,6 +95,7 @@ export const AVRO_FIELDS: Fields<{ 'connect.meta.data': boolean; 'scrub.invalid.
 export const PROTOBUF_FIELDS: Fields<{
   'optional.for.nullables': boolean;
   'wrapper.for.nullables': boolean;
+  'time.precision': 'milliseconds' | 'microseconds' | 'nanoseconds';
   'scrub.invalid.names': boolean;
 }> = {
   'optional.for.nullables': field.boolean({
@@ -106,6 +107,10 @@ export const PROTOBUF_FIELDS: Fields<{
     doc: 'An optional scalar is a message such as `google.protobuf.StringValue`.',
     default: false,
   }),
+  'time.precision': field.choice(['milliseconds', 'microseconds', 'nanoseconds'], {
+    doc: "The unit in which a sink gets timestamps and times of day. The finer ones have Debezium's types. A time with more digits makes a bad record.",
+    default: 'milliseconds',
+  }),
   'scrub.invalid.names': scrubbing(),
 };
 
@@ -113,6 +118,7 @@ export const JSON_FIELDS: Fields<{
   'object.additional.properties': boolean;
   'decimal.format': 'BASE64' | 'NUMERIC';
   'json.fail.invalid.schema': boolean;
+  'json.fail.unknown.properties': boolean;
 }> = {
   'object.additional.properties': field.boolean({
     doc: 'Objects allow other properties. Set it to false if structs will get new fields.',
@@ -127,6 +133,11 @@ export const JSON_FIELDS: Fields<{
     ...low,
     doc: 'A sink checks all rules of the schema, and not only the types.',
     default: false,
+  }),
+  'json.fail.unknown.properties': field.boolean({
+    ...low,
+    doc: 'A property that the schema does not declare makes a bad record. Otherwise a sink does not get it.',
+    default: true,
   }),
 };
 
