@@ -6,7 +6,7 @@ import { describe, expect, expectTypeOf, test } from 'vitest';
 import { z } from 'zod';
 import type { DatabaseServer } from '../support/databases.ts';
 import { until } from '../support/until.ts';
-import { READ_MS } from './change-capture/fixture.ts';
+import { READ_MS, untilReleased } from './change-capture/fixture.ts';
 import { outboxFixture, textsOf } from './outbox-fixture.ts';
 import { client, firstRecords, runInWorker, workerUrl } from './shared-worker.ts';
 
@@ -93,6 +93,29 @@ export function outboxCases(server: () => DatabaseServer): void {
       await server().sql('DROP TABLE undeleted');
       const passed = `SELECT confirmed_flush_lsn >= '${await cell('SELECT pg_current_wal_lsn()')}' FROM pg_replication_slots`;
       await until('the idle slot advances', async () => (await task.readFor(5).then(() => cell(passed))) === 't');
+    });
+
+    test('PostgresOutboxSource: a row that is deleted before it is read is a gap, also after a restart', async () => {
+      await migrate();
+      await using task = new SourceDriver(postgresOutboxSource, login());
+      await commitNotes('first');
+      await task.read(1, READ_MS);
+      await untilEmpty();
+      await server().sql(
+        "INSERT INTO moldau_outbox (topic, value) VALUES ('notes', 'lost'); DELETE FROM moldau_outbox",
+      );
+      await commitNotes('next');
+      let failure = '';
+      for (const _ of ['running', 'restarted']) {
+        failure = String(await task.read(1, READ_MS).catch(String));
+        expect(failure).toContain('position 2 of');
+        await task.stop();
+        await untilReleased(server());
+      }
+      const [, id = ''] = /add (\w+) to accepted.gaps/.exec(failure) ?? [];
+      const accepting = { ...login(), 'accepted.gaps': id };
+      await using next = new SourceDriver(postgresOutboxSource, accepting, { offsets: task.offsets });
+      expect(textsOf(await next.read(1, READ_MS))).toEqual(['next']);
     });
 
     test('PostgresOutboxSource: an event waits while its commit waits for a standby', async () => {

@@ -11,33 +11,46 @@
 import { EventEmitter, once } from 'node:events';
 import type { MoldauError } from '@moldau/client';
 import type { OutboxTable } from '@moldau/client/parts';
-import type { BatchRefusal, JsonObject, SourceBatch, SourceContext } from '@moldau/connect';
+import type { BatchRefusal, JsonObject, SourceBatch, SourceContext, SourceOffset } from '@moldau/connect';
 import { z } from 'zod';
 import type { Outcomes, Refusal, RowOutcome } from './held-rows.ts';
 import { type OutboxEvent, withoutOutboxId } from './outbox-event.ts';
 import { arrayOf, type OutboxRows } from './outbox-rows.ts';
 import { roundsOf } from './rounds.ts';
 import { StoppedLanes } from './stopped-lanes.ts';
+import { UnreadInserts } from './unread-inserts.ts';
 
 /** The offset of a round. It has ids and not positions, because a restored database uses positions again. */
-const PUBLISHED = z.object({ ids: z.string() });
+const PUBLISHED = z.object({ ids: z.string(), last_read: z.string().optional() });
 
 type Context = Pick<SourceContext<unknown>, 'offset' | 'signal'>;
 
 export class Publisher {
+  readonly unread: UnreadInserts;
   readonly #context: Context;
   readonly #rows: Pick<OutboxRows, 'delete'>;
   readonly #partition: JsonObject;
+  /** The ids of the last round. */
+  #ids: string;
 
   constructor(context: Context, rows: Pick<OutboxRows, 'delete'>, table: OutboxTable) {
     this.#context = context;
     this.#rows = rows;
     this.#partition = { published: `${table.schema}.${table.name}` };
+    // A first task has no position of the stream either.
+    const stored = PUBLISHED.parse(context.offset(this.#partition) ?? { ids: arrayOf([]), last_read: '' });
+    this.#ids = stored.ids;
+    this.unread = new UnreadInserts(table.sql, stored.last_read);
   }
 
   /** Deletes the rows that the last task has published. Without any it still shows a missing right. */
   async recover(): Promise<void> {
-    await this.#rows.delete(PUBLISHED.parse(this.#context.offset(this.#partition) ?? { ids: arrayOf([]) }).ids);
+    await this.#rows.delete(this.#ids);
+  }
+
+  /** Returns the offsets that must be stored with a position of the stream that is behind all inserts that were read. */
+  checkpointOffsets(): SourceOffset[] {
+    return this.unread.noteCheckpoint() ? [this.#offsetOf(this.#ids)] : [];
   }
 
   /** Publishes each event, unless it or an earlier one of its lane is refused. */
@@ -81,12 +94,18 @@ export class Publisher {
     yield {
       records: sent,
       hasJobIds: sent.some(({ hasJobId }) => hasJobId),
-      offsets: [{ partition: this.#partition, offset: { ids } }],
+      offsets: [this.#offsetOf(ids)],
       onCommitted: () => this.#rows.delete(ids).then(() => end()),
       onRefused: end,
     };
     if (ends.length === 0) await once(emitter, 'end', { signal: this.#context.signal });
+    if (ends[0] === undefined) this.#ids = ids;
     return ends[0];
+  }
+
+  #offsetOf(ids: string): SourceOffset {
+    const { lastRead } = this.unread;
+    return { partition: this.#partition, offset: { ids, ...(lastRead !== undefined && { last_read: lastRead }) } };
   }
 }
 

@@ -10,6 +10,7 @@
 
 import type { OutboxTable } from '@moldau/client/parts';
 import { RetriableError, type SourceBatch, type SourceContext } from '@moldau/connect';
+import { stopAtGaps } from '../services/gap.ts';
 import { type Database, PAGE_BYTES_MAX } from '../sql/database.ts';
 import { Checkpoint } from './checkpoint.ts';
 import { HeldRows, type Outcomes, type RowOutcome } from './held-rows.ts';
@@ -27,7 +28,7 @@ const WARNINGS_MAX = 5;
 const CHECKPOINT_GAP_MS = 1000;
 
 interface RelayParts {
-  readonly context: SourceContext<unknown>;
+  readonly context: SourceContext<{ readonly 'accepted.gaps': readonly string[] }>;
   readonly database: Database;
   readonly table: OutboxTable;
   readonly feed: InsertFeed;
@@ -72,17 +73,16 @@ export class Relay {
       if (next?.inserts.length !== 0 && performance.now() < checkpointMs) continue;
       checkpointMs = performance.now() + CHECKPOINT_GAP_MS;
       const checkpoint = this.#checkpoint.take({ isHeld: !held.isEmpty });
-      if (checkpoint !== undefined) yield checkpoint;
+      if (checkpoint === undefined) continue;
+      const own = held.isEmpty ? this.#publisher.checkpointOffsets() : [];
+      yield { ...checkpoint, offsets: [...(checkpoint.offsets ?? []), ...own] };
     }
     throw new RetriableError('The task starts again, to read the waiting rows for which it had no memory.');
   }
 
   async *#publishNew(inserts: readonly Insert[]): AsyncIterable<SourceBatch> {
     const found = await this.#rows.read(inserts);
-    this.#warnOfDeleted(
-      inserts.filter(({ isFresh }) => isFresh),
-      found,
-    );
+    stopAtGaps(this.#parts.context, this.#publisher.unread.read(inserts, new Set(found.map(({ id }) => id))));
     const events = this.#held.admit(found);
     this.#held.settle(events, yield* this.#publisher.publish(this.#held.sendable(events)), performance.now());
   }
@@ -95,7 +95,7 @@ export class Relay {
     this.#held.settle(due, outcomes, performance.now());
   }
 
-  /** Returns the ids of the rows that were not found. */
+  /** Returns the ids of the held rows that were not found. To delete such a row is the way to give it up. */
   #warnOfDeleted(wanted: readonly Pick<Insert, 'id' | 'position'>[], found: readonly OutboxEvent[]): string[] {
     const { context, table } = this.#parts;
     const ids = new Set(found.map(({ id }) => id));

@@ -1,6 +1,7 @@
 import { OUTBOX_TABLE_DEFAULT, outboxTable, outboxTableProblem } from '@moldau/client/parts';
 import { defineSource, field, type SourceConnector } from '@moldau/connect';
 import { DATABASE_FIELDS, serverOf } from '../postgres-cdc/database-fields.ts';
+import { ACCEPTED_GAPS } from '../services/gap.ts';
 import { checkSslMode } from '../sql/server.ts';
 import { untilStopped } from '../sql/until-stopped.ts';
 
@@ -16,6 +17,7 @@ const CONFIG = {
     default: 10_000,
     min: 1,
   }),
+  'accepted.gaps': ACCEPTED_GAPS,
 };
 
 /** Publishes the events of `client.outbox()`. */
