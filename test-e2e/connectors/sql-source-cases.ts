@@ -151,7 +151,7 @@ export function sqlSourceCases(product: Product, fixture: () => SqlFixture): voi
     );
   });
 
-  test('SqlSource: null stops the task, but not one that has run with it before', async () => {
+  test('SqlSource: null stops the task, unless it may be left out', async () => {
     await sql(
       `CREATE TABLE blank (id INT, at ${timestamp}, made ${timestamp})`,
       "INSERT INTO blank VALUES (1, '2020-01-01 00:00:00', NULL)",
@@ -161,7 +161,10 @@ export function sqlSourceCases(product: Product, fixture: () => SqlFixture): voi
     await sql("INSERT INTO blank VALUES (2, NULL, '2020-01-02 00:00:00')");
     await expect(task.read(1, AUDIT_MS)).rejects.toThrow(/"blank" has rows with null.* in .at.*validate.non.null/);
     await sql("INSERT INTO blank VALUES (3, '2020-01-03 00:00:00', NULL)");
-    await using stored = from('blank', BY_BOTH, { timestamp: '2020-01-01 00:00:00', incrementing: '1' });
+    const offset = { timestamp: '2020-01-01 00:00:00', incrementing: '1' };
+    await using moved = from('blank', BY_BOTH, offset);
+    await expect(moved.read(1, AUDIT_MS)).rejects.toThrow(/rows with null/);
+    await using stored = from('blank', { ...BY_BOTH, 'validate.non.null': 'false' }, offset);
     expect(ids(await stored.read(1))).toEqual([3]);
     await stored.restart();
     expect(await stored.readFor(QUIET_MS)).toEqual([]);

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { DatabaseServer } from '../../support/databases.ts';
-import { Capture, eventOf, ONLY_T, OWN, TABLE } from './fixture.ts';
+import { Capture, eventOf, KEEPS_ROWS, ONLY_T, OWN, TABLE } from './fixture.ts';
 
 const FULL = 'ALTER TABLE t REPLICA IDENTITY FULL';
 const KEYLESS = 'CREATE TABLE t (id int NOT NULL, v text)';
@@ -70,7 +70,7 @@ export function harmCases(server: () => DatabaseServer, version: number): void {
 
   test("a table that loses its identity leaves the connector's publication until it has one", async () => {
     await sql(TABLE, 'CREATE TABLE n (id int PRIMARY KEY)');
-    await using task = await new Capture(server()).streaming();
+    await using task = await new Capture(server(), KEEPS_ROWS).streaming();
     await sql('ALTER TABLE t DROP CONSTRAINT t_pkey');
     await task.warns(/"t" is not in the publication.*no replica identity/);
     await task.pause();
@@ -112,7 +112,7 @@ export function harmCases(server: () => DatabaseServer, version: number): void {
 
   test("a column list that the user has given the connector's publication stays", async () => {
     await sql(TABLE);
-    await using task = await new Capture(server()).streaming();
+    await using task = await new Capture(server(), KEEPS_ROWS).streaming();
     await sql('ALTER PUBLICATION p SET TABLE t (id); ALTER TABLE t DROP CONSTRAINT t_pkey');
     await task.warns(/no replica identity/);
     expect(await sql('SELECT attnames FROM pg_publication_tables')).toEqual([['{id}']]);

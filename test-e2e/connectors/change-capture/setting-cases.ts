@@ -41,6 +41,15 @@ export function settingCases(server: () => DatabaseServer): void {
     expect(JSON.stringify(task.records)).not.toContain('secret');
   });
 
+  test('an excluded column is in the key only if message.key.columns names it', async () => {
+    await sql(TABLE, "INSERT INTO t VALUES (1, 'a')");
+    const excluded = { 'column.exclude.list': 'public.t.id' };
+    await using task = new Capture(server(), excluded);
+    await task.fails(/key would show the hidden column public.t.id/);
+    await using next = new Capture(server(), { ...excluded, 'message.key.columns': 'public.t:id' }, task.offsets);
+    await next.delivers('t r 1');
+  });
+
   test('message.key.columns sets the key, and needs its old values', async () => {
     await sql(`${TABLE}; ALTER TABLE t REPLICA IDENTITY FULL; INSERT INTO t VALUES (1, 'a')`);
     await using task = await new Capture(server(), { 'message.key.columns': 'x.y:z;(.*).t:v, id' }).streaming();

@@ -147,7 +147,11 @@ export function tableCases(server: () => DatabaseServer): void {
     await sql(`${TABLE}; INSERT INTO t SELECT generate_series(1, 30); ${FILLED}; ${ALL}`);
     const holder = await connectTo(server().settings);
     await holder.query({ sql: 'BEGIN; ALTER TABLE n RENAME TO away' });
-    await using task = new Capture(server(), { 'table.exclude.list': 'public.away', 'max.batch.size': '1' });
+    await using task = new Capture(server(), {
+      ...KEEPS_ROWS,
+      'table.exclude.list': 'public.away',
+      'max.batch.size': '1',
+    });
     await task.until('the slot waits', async () => (await sql('TABLE pg_replication_slots')).length > 0);
     await holder.query({ sql: 'COMMIT' }).finally(() => holder.close());
     await task.read(1, READ_MS);
@@ -185,6 +189,10 @@ export function tableCases(server: () => DatabaseServer): void {
     ['ALTER TABLE t DETACH PARTITION t1', /"t" has lost a partition/],
     ['DROP TABLE t1', /"t" has lost a partition/],
     ['TRUNCATE t1; INSERT INTO t VALUES (2)', /"t" has a truncated partition, "public"."t1"/],
+    ['TRUNCATE t1; INSERT INTO t VALUES (2); ANALYZE t1', /"t" has a truncated partition, "public"."t1"/],
+    ['TRUNCATE t2; INSERT INTO t VALUES (12); CLUSTER t2 USING t2_pkey', /truncated partition, "public"."t2"/],
+    ['TRUNCATE t1, t2', /"t" has a truncated partition/],
+    ['ALTER PUBLICATION p DROP TABLE t; DELETE FROM t; ALTER PUBLICATION p ADD TABLE t', /"t" was not published/],
     [RECREATE, /"t" was replaced/],
   ])('rows that vanish without events are a gap: %s', async (change, message) => {
     await sql(TWO_PARTS, 'ANALYZE');
@@ -216,7 +224,11 @@ export function tableCases(server: () => DatabaseServer): void {
       await sql(upkeep, `INSERT INTO t VALUES (${id + 2})`);
       await task.delivers(`t c ${id + 2}`);
     }
-    expect(task.events).toContain('t t ');
+    await sql('TRUNCATE t', 'INSERT INTO t VALUES (19)');
+    await task.delivers('t c 19');
+    // The task checks the tables each 20 ms, and would fail at a gap.
+    await task.readFor(200);
+    expect(task.events.filter((event) => event === 't t ')).toHaveLength(2);
   });
 
   test('changes without events are reported', async () => {

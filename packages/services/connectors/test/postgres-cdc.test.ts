@@ -69,7 +69,7 @@ test('offset of change capture: many tables are stored in small pages', () => {
     hidden: { 2: 'v' },
     stamps: { 7: '8' },
     files: { 7: 9 },
-    spaces: {},
+    isTruncated: false,
     unread: [7],
     gaps: [],
   };

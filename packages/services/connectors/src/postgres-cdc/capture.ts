@@ -104,7 +104,7 @@ class Run {
     if (!isDeepStrictEqual(unread, watch.unread)) this.#catchUp = undefined;
     if (!watch.isStored) yield this.#batchOf([], delivered);
     if (failure !== undefined) throw failure;
-    watch.passGaps();
+    watch.passGaps(this.#reader.position.lsn);
   }
 
   async *#firstSnapshot(): AsyncIterable<SourceBatch> {

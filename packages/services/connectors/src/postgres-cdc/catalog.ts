@@ -16,6 +16,10 @@ export interface Catalog {
   readonly version: number;
   readonly publication: Publication | null;
   readonly tables: readonly CatalogTable[];
+  /** All transactions before this one had ended. */
+  readonly xid: number;
+  /** The commits of all changes that it shows are before this position of the WAL. */
+  readonly lsn: string;
 }
 
 interface Publication {
@@ -34,10 +38,6 @@ export interface CatalogTable extends Named {
   readonly hasFile: boolean;
   /** The number of its file, if it has been rewritten. */
   readonly file: number | null;
-  /** The OID of its tablespace, unless that is the default. */
-  readonly space: number | null;
-  /** Whether nothing has counted the rows of its file. TRUNCATE leaves it so from version 14 on, and VACUUM FULL does not. */
-  readonly isUncounted: boolean;
   readonly isOwned: boolean;
   /** The table that it inherits from or is a partition of, and the transaction that made it so. */
   readonly parent: { readonly oid: number; readonly isPartition: boolean; readonly xid: string } | null;
@@ -78,7 +78,7 @@ const query = (version: number): string => `
   ), json_agg(json_build_object(
     'oid', c.oid::int8, 'schema', nspname, 'name', relname, 'isOwned', pg_has_role(relowner, 'USAGE'), 'isFull', relreplident = 'f',
     'hasPrimaryKey', indisprimary IS TRUE, 'file', nullif(nullif(relfilenode, c.oid), 0)::int8,
-    'hasFile', relkind = 'r', 'space', nullif(reltablespace, 0)::int8, 'isUncounted', reltuples < 0,
+    'hasFile', relkind = 'r',
     'kind', CASE WHEN relkind = 'f' THEN 'foreign' WHEN relpersistence = 'u' THEN 'unlogged' ELSE 'logged' END,
     'parent', (SELECT json_build_object('oid', inhparent::int8, 'isPartition', relispartition, 'xid', xmin::text)
       FROM pg_inherits WHERE inhrelid = c.oid ORDER BY inhseqno LIMIT 1),
@@ -96,7 +96,8 @@ const query = (version: number): string => `
     'membership', least(r.oid, CASE WHEN puballtables THEN p.oid END
       ${version < 15 ? '' : ', (SELECT oid FROM pg_publication_namespace WHERE pnpubid = p.oid AND pnnspid = n.oid)'})::int8,
     'columnList', to_jsonb(r) -> 'prattrs', 'rowFilter', to_jsonb(r) -> 'prqual'
-  ) ORDER BY c.oid)
+  ) ORDER BY c.oid), txid_snapshot_xmin(txid_current_snapshot()) % ${2 ** 32},
+    to_json(CASE WHEN pg_is_in_recovery() THEN pg_last_wal_replay_lsn() ELSE pg_current_wal_insert_lsn() END)
   FROM pg_class c JOIN pg_namespace n ON n.oid = relnamespace
     LEFT JOIN p ON true LEFT JOIN pg_publication_rel r ON prpubid = p.oid AND prrelid = c.oid
     LEFT JOIN pg_index ON indrelid = c.oid AND indisvalid AND indimmediate
@@ -106,8 +107,8 @@ const query = (version: number): string => `
 /** Reads the catalog. */
 export async function readCatalog(database: Database, version: number, publication: string): Promise<Catalog> {
   const { rows } = await queryAlone(database, { sql: query(version), parameters: [publication] });
-  const [found, tables] = (rows[0] ?? []).map((json) => JSON.parse(String(json)));
-  return { version, publication: found, tables: tables ?? [] };
+  const [found, tables, xid, lsn] = (rows[0] ?? []).map((json) => JSON.parse(String(json)));
+  return { version, publication: found, tables: tables ?? [], xid, lsn };
 }
 
 /** Returns the name of a table as SQL and messages have it. */

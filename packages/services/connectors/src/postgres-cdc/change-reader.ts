@@ -143,6 +143,7 @@ export class ChangeReader {
       const table = this.#tables.get(oid);
       assert(table !== undefined, 'a table is described before its changes');
       if (table === null) return [];
+      if (message.type === 'truncate') this.#session.watch.noticeTruncate(oid, message.lsn);
       const facts = { table, lsn: message.lsn, transaction };
       return message.type === 'row' ? rowChanges(facts, message, this.#mixedRoots.has(oid)) : [{ ...facts, op: 't' }];
     });

@@ -22,9 +22,9 @@ const TABLES = z.array(
     hidden: TEXTS,
     stamps: TEXTS,
     files: z.record(z.string(), z.number()).default({}),
-    spaces: z.record(z.string(), z.number()).default({}),
+    isTruncated: z.boolean().default(false),
     unread: z.array(z.number()),
-    gaps: z.array(z.object({ id: z.string(), what: z.string() })).default([]),
+    gaps: z.array(z.object({ id: z.string(), what: z.string(), lsn: z.string().optional() })).default([]),
   }),
 );
 

@@ -12,6 +12,7 @@ import { hash } from 'node:crypto';
 import { type Gap, gapAt } from '../services/gap.ts';
 import { type Catalog, type CatalogTable, sqlName } from './catalog.ts';
 import { type Findings, lackingOperations, lackingText } from './findings.ts';
+import { parseLsn } from './position.ts';
 import type { Part, Route } from './routes.ts';
 import { type CaptureRules, dottedName, type Named } from './rules.ts';
 
@@ -33,12 +34,17 @@ export interface CoveredTable extends Named {
   readonly stamps: Readonly<Record<string, string>>;
   /** The file of each part that has been rewritten, by its OID. */
   readonly files: Readonly<Record<string, number>>;
-  /** The tablespace of each part that is not in the default one, by its OID. */
-  readonly spaces: Readonly<Record<string, number>>;
+  /** Whether the stream has had a TRUNCATE of it since the last check. */
+  readonly isTruncated: boolean;
   /** The parts whose rows are still to be read. */
   readonly unread: readonly number[];
   /** Losses of rows that are not accepted yet. The catalog does not show them for long. */
-  readonly gaps: readonly Gap[];
+  readonly gaps: readonly TableGap[];
+}
+
+interface TableGap extends Gap {
+  /** Up to this position the stream may still have a TRUNCATE of the whole table, which explains it. */
+  readonly lsn?: string | undefined;
 }
 
 export interface Survey {
@@ -60,7 +66,7 @@ const GONE_TABLES_MAX = 100;
 /** Returns the coverage after a survey, what has happened since the last, and why the task must stop. */
 export function nextCoverage(
   last: Coverage | undefined,
-  { catalog, routes, rules }: Survey,
+  { catalog, routes, rules, emptied }: Survey & { readonly emptied: ReadonlySet<number> },
   policy: ReadPolicy,
 ): { coverage: Coverage; news: Findings; failure: string | undefined } {
   const known = new Map(last?.tables.map((table) => [sqlName(table), table]));
@@ -80,22 +86,25 @@ export function nextCoverage(
     known.delete(name);
     const unseen = policy.isSettled(table) ? [] : parts.filter((part) => isUnseen(part, { table, old, last }));
     const isRead = old !== undefined || policy.isWanted(table);
+    const columns = table.columns.map(({ number, name, type }) => [number, name, type]);
+    const shape = hash('sha256', columns.join(), 'base64').slice(0, 8);
+    const stamps = Object.fromEntries(parts.map((part) => [part.leaf.oid, stampOf(part)]));
     const now: CoveredTable = {
       ...{ schema: table.schema, name: table.name, oid: table.oid },
-      shape: hash('sha256', table.columns.map(({ number, name, type }) => [number, name, type]).join(), 'base64').slice(
-        0,
-        8,
-      ),
+      shape,
       hidden: Object.fromEntries(
         table.columns
           .filter(({ name }) => rules.isColumnHidden(dottedName(table, name)))
           .map(({ number, name }) => [number, name]),
       ),
-      stamps: Object.fromEntries(parts.map((part) => [part.leaf.oid, stampOf(part)])),
+      stamps,
       files: Object.fromEntries(parts.flatMap(({ leaf }) => (leaf.file === null ? [] : [[leaf.oid, leaf.file]]))),
-      spaces: Object.fromEntries(parts.flatMap(({ leaf }) => (leaf.space === null ? [] : [[leaf.oid, leaf.space]]))),
+      isTruncated: false,
       unread: isRead ? unseen.map(({ leaf }) => leaf.oid) : [],
-      gaps: old === undefined || policy.isSettled(table) ? [] : [...old.gaps, ...gapsOf(old, table, parts)],
+      gaps:
+        old === undefined || policy.isSettled(table)
+          ? []
+          : [...old.gaps, ...gapsOf(old, { table, parts, shape, stamps }, { emptied, lsn: catalog.lsn })],
     };
     tables.push(now);
     if (!isRead && unseen.length > 0)
@@ -175,31 +184,49 @@ function isUnseen(
 }
 
 /** Returns a gap if rows have left the table without events. */
-function gapsOf(old: CoveredTable, table: CatalogTable, parts: readonly Part[]): Gap[] {
-  const gap = (cause: string): Gap[] => [
+function gapsOf(
+  old: CoveredTable,
+  { table, parts, shape, stamps }: Pick<Route, 'table' | 'parts'> & Pick<CoveredTable, 'shape' | 'stamps'>,
+  { emptied, lsn }: { readonly emptied: ReadonlySet<number>; readonly lsn: string },
+): TableGap[] {
+  const gap = (cause: string): Gap =>
     gapAt(
-      [old.oid, old.stamps, old.files],
+      [old.oid, old.stamps, old.files, stamps],
       `The table ${sqlName(table)} ${cause}. The rows that are gone have no delete events, so delete them in each copy. ` +
         'If copies may always keep such rows, set skipped.operations=t.',
-    ),
-  ];
-  if (old.oid !== table.oid) return gap('was replaced');
+    );
+  if (old.oid !== table.oid) return [gap('was replaced')];
   // A partitioned table without partitions is a part, and is only in the chains once it has some.
   const present = new Set(parts.flatMap(({ chain }) => chain.map(({ oid }) => String(oid))));
-  if (Object.keys(old.stamps).some((oid) => !present.has(oid))) return gap('has lost a partition');
+  if (Object.keys(old.stamps).some((oid) => !present.has(oid))) return [gap('has lost a partition')];
+  if (wasAway(old, stamps)) return [gap('was not published under this name for a time')];
   const leaves = parts.map(({ leaf }) => leaf).filter(({ oid, hasFile }) => hasFile && oid in old.stamps);
-  const rewritten = leaves.filter(({ oid, file }) => file !== (old.files[oid] ?? null));
-  // A TRUNCATE of the whole table has an event, and leaves no partition its file.
-  if (rewritten.length === leaves.length) return [];
-  const emptied = rewritten.find(({ oid, space, isUncounted }) => isUncounted && space === (old.spaces[oid] ?? null));
-  return emptied === undefined ? [] : gap(`has a truncated partition, ${sqlName(emptied)}`);
+  const first = leaves.find(({ oid }) => emptied.has(oid));
+  // A TRUNCATE of the whole table has an event, and a new type of a column writes all rows anew.
+  const isExplained = (old.isTruncated || old.shape !== shape) && leaves.every(({ oid }) => emptied.has(oid));
+  if (first === undefined || isExplained) return [];
+  const cause = `has a truncated partition, ${sqlName(first)}, unless VACUUM FULL or the like has rewritten that while it had no older rows`;
+  return [{ ...gap(cause), lsn }];
+}
+
+/** Notes the event of a TRUNCATE. It explains the gap of the first check after it, which may be still to come. */
+export function withTruncate(table: CoveredTable, lsn: bigint): CoveredTable {
+  const explained = table.gaps.find((gap) => gap.lsn !== undefined && parseLsn(gap.lsn) >= lsn);
+  return explained
+    ? { ...table, gaps: table.gaps.filter((gap) => gap !== explained) }
+    : { ...table, isTruncated: true };
+}
+
+/** Whether the stream may have lacked changes of a part. */
+function wasAway(old: CoveredTable, stamps: CoveredTable['stamps']): boolean {
+  const before = Object.entries(old.stamps);
+  return before.length === 0 || before.some(([oid, stamp]) => (stamps[oid] ?? stamp) !== stamp);
 }
 
 function newsOf(old: CoveredTable, now: CoveredTable): Findings {
   const name = sqlName(now);
   const oids = Object.keys(old.stamps).filter((oid) => oid in now.stamps);
-  const wasAway = Object.keys(old.stamps).length === 0 || oids.some((oid) => now.stamps[oid] !== old.stamps[oid]);
-  if (old.oid !== now.oid || wasAway) {
+  if (old.oid !== now.oid || wasAway(old, now.stamps)) {
     return {
       replaced: [
         `The table ${name} was replaced or not published for a time. The topic gets its rows, but no deletes for those that are gone.`,
@@ -213,7 +240,7 @@ function newsOf(old: CoveredTable, now: CoveredTable): Findings {
     // The catalog does not say which command it was. To read the rows after each VACUUM FULL would flood the topic.
     ...(oids.some((oid) => now.files[oid] !== old.files[oid]) && {
       rewritten: [
-        `The table ${name} was rewritten. VACUUM FULL and CLUSTER do no harm. TRUNCATE has an event, unless it names only a partition. ` +
+        `The table ${name} was rewritten. VACUUM FULL and CLUSTER do no harm, and TRUNCATE has an event. ` +
           'If the table was unlogged for a time, or ALTER TABLE has changed values, start once with snapshot.mode=always.',
       ],
     }),

@@ -38,10 +38,12 @@ export function fieldsOf(table: Table, rules: CaptureRules, { warn }: Context): 
       return { name, at, schema: { ...plain.schema, optional: true }, read: () => null };
     }
     if (masked === undefined && rules.isColumnHidden(path)) {
-      warn(
-        'shown',
-        `The column ${path} is whole in ${isKey ? 'the keys. Set message.key.columns' : 'the values, because only text and bytes can be truncated'}.`,
-      );
+      if (!isKey)
+        warn('shown', `The column ${path} is whole in the values, because only text and bytes can be truncated.`);
+      else if (custom.length === 0)
+        throw new Error(
+          `The key would show the hidden column ${path}. Choose the columns of the key with message.key.columns, which may also name this one.`,
+        );
     }
     const format = masked ?? plain;
     const read = (cell: string | null): Value => readCell(cell, format, name);

@@ -1,11 +1,12 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { Database } from '../sql/database.ts';
 import { type CatalogTable, readCatalog, sqlName } from './catalog.ts';
-import { type Coverage, type CoveredTable, checkHidden, nextCoverage, type Survey } from './coverage.ts';
+import { type Coverage, type CoveredTable, checkHidden, nextCoverage, type Survey, withTruncate } from './coverage.ts';
 import { type Pages, pagesOf, storedCoverage } from './coverage-pages.ts';
+import { emptiedPartitions } from './emptied-partitions.ts';
 import { checkTopics, findingsOf } from './findings.ts';
 import type { Relation } from './pgoutput.ts';
-import { type Cursor, isBegun } from './position.ts';
+import { type Cursor, isBegun, parseLsn } from './position.ts';
 import { checkFirstStart, createPublication, harmedTables, tryToAlter } from './publication.ts';
 import { routesOf } from './routes.ts';
 import type { CaptureRules, Context } from './rules.ts';
@@ -28,6 +29,8 @@ export class TableWatch {
   #surveyed = new Map<number, CatalogTable>();
   /** The unread table of which an earlier run has delivered some rows. */
   #resumedOid: number | undefined;
+  /** The first transaction that had not ended at the last check, if that has found partitions. */
+  #checkedXid: number | undefined;
   #dueMs = 0;
   #isSurprised = false;
 
@@ -64,6 +67,8 @@ export class TableWatch {
   /** Continues with the stored coverage. The tables before the cursor are read. */
   resume(catchUp: Cursor | undefined): void {
     this.#coverage = storedCoverage(this.#context, this.#rules.topicPrefix);
+    const xid = this.#context.offset({ server: this.#rules.topicPrefix })?.['checked_xid'];
+    this.#checkedXid = typeof xid === 'number' ? xid : undefined;
     this.#resumedOid = catchUp?.table;
     this.markRead(this.unread.flatMap(({ oid, unread }) => (oid < (catchUp?.table ?? 0) ? unread : [])));
   }
@@ -93,13 +98,20 @@ export class TableWatch {
     }
 
     const last = this.#coverage;
-    const { coverage, news, failure } = nextCoverage(last, survey, {
-      // Without a stored coverage the offset is from an earlier version, or from an operator.
-      isSettled: ({ oid }) =>
-        (start?.cursor !== undefined && !isBegun(start.cursor, oid)) || (last === undefined && !added.has(oid)),
-      // The rows of a table that is younger than the connector are changes, which each mode delivers.
-      isWanted: (table) => rules.isInSnapshot(table) || (last !== undefined && table.oid > last.oidMax),
-    });
+    const partitioned = this.#stopsAtGaps ? survey.routes.filter(({ table }) => !table.hasFile) : [];
+    const emptied = await emptiedPartitions(this.#database, partitioned, { coverage: last, xid: this.#checkedXid });
+    this.#checkedXid = partitioned.length > 0 ? survey.catalog.xid : undefined;
+    const { coverage, news, failure } = nextCoverage(
+      last,
+      { ...survey, emptied },
+      {
+        // Without a stored coverage the offset is from an earlier version, or from an operator.
+        isSettled: ({ oid }) =>
+          (start?.cursor !== undefined && !isBegun(start.cursor, oid)) || (last === undefined && !added.has(oid)),
+        // The rows of a table that is younger than the connector are changes, which each mode delivers.
+        isWanted: (table) => rules.isInSnapshot(table) || (last !== undefined && table.oid > last.oidMax),
+      },
+    );
     if (!isDeepStrictEqual(coverage, last)) this.#coverage = coverage;
     for (const [kind, sentences] of Object.entries({ ...findingsOf(survey.catalog, survey.routes, rules), ...news })) {
       const count = sentences.length > SENTENCES_SHOWN_MAX ? `The first of ${sentences.length} cases: ` : '';
@@ -110,12 +122,19 @@ export class TableWatch {
   }
 
   /** Throws if rows have left a table without events, unless that is accepted. Call it after the offsets are stored. */
-  passGaps(): void {
-    const gaps = this.#coverage?.tables.flatMap((table) => table.gaps) ?? [];
+  passGaps(streamedLsn: bigint): void {
+    const gaps = (this.#coverage?.tables.flatMap((table) => table.gaps) ?? []).filter(
+      ({ lsn }) => lsn === undefined || parseLsn(lsn) <= streamedLsn,
+    );
     if (gaps.length === 0) return;
-    const { skipped, stopAt } = this.#rules;
-    if (!skipped.includes('t') && !skipped.includes('d')) stopAt(gaps);
-    this.#update((table) => ({ ...table, gaps: [] }));
+    if (this.#stopsAtGaps) this.#rules.stopAt(gaps);
+    this.#update((table) => ({ ...table, gaps: table.gaps.filter((gap) => !gaps.includes(gap)) }));
+  }
+
+  /** Takes a TRUNCATE of the stream. */
+  noticeTruncate(oid: number, lsn: bigint): void {
+    if (this.#surveyed.get(oid)?.hasFile === false)
+      this.#update((table) => (table.oid === oid ? withTruncate(table, lsn) : table));
   }
 
   /** Throws if the names that `notice` has seen would mix or expose data. It changes nothing, so a snapshot may call it. */
@@ -159,11 +178,16 @@ export class TableWatch {
 
   /** Returns the pages that the next offset must have. */
   takePages(): Pages {
-    if (this.#coverage === undefined || this.isStored) return { first: this.#firstPage, others: [] };
+    const checked = this.#checkedXid === undefined ? {} : { checked_xid: this.#checkedXid };
+    if (this.#coverage === undefined || this.isStored) return { first: { ...this.#firstPage, ...checked }, others: [] };
     const pages = pagesOf(this.#coverage, this.#rules.topicPrefix);
     this.#stored = this.#coverage;
     this.#firstPage = pages.first;
-    return pages;
+    return { ...pages, first: { ...pages.first, ...checked } };
+  }
+
+  get #stopsAtGaps(): boolean {
+    return !this.#rules.skipped.some((operation) => operation === 't' || operation === 'd');
   }
 
   #update(change: (table: CoveredTable) => CoveredTable): void {

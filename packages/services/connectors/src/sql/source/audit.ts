@@ -41,8 +41,6 @@ interface Facts {
   partitions?: string | undefined;
   /** All rows behind the position. */
   tally?: Tally | undefined;
-  /** Whether rows without a position were there before any audit. They do not stop a connector that has run with them. */
-  hasOldNulls?: boolean | undefined;
   /** Unread rows that are not accepted yet. A later audit might find them at another position, or not at all. */
   gap?: Gap | undefined;
 }
@@ -75,7 +73,7 @@ export class Audit {
     const { audit } = offset;
     const text = String(audit).slice(SEAL_LENGTH);
     const isOwn = position !== undefined && audit === this.#sealed(position, text);
-    this.#facts = isOwn ? JSON.parse(text) : { hasOldNulls: position !== undefined };
+    this.#facts = isOwn ? JSON.parse(text) : {};
     this.#sweep = new Sweep(database, order, rules.filterBytesMax, this.#facts.tally);
   }
 
@@ -152,10 +150,9 @@ export class Audit {
       const { rows } = await this.#database.query({ sql: `SELECT 1 FROM ${from} WHERE ${condition} LIMIT 1` });
       if (rows.length === 0) continue;
       const what = `The ${label} has rows with null${key === time ? ' or no time' : ''} in ${key.replaceAll('polled.', '')}, which are not read.`;
-      if (!failsOnNull || this.#facts.hasOldNulls) return warn('null', what);
+      if (!failsOnNull) return warn('null', what);
       throw new Error(`${what} Give them a value, or set validate.non.null=false to leave them out.`);
     }
-    this.#facts.hasOldNulls = undefined;
     warn('null', undefined);
   }
 
