@@ -12,6 +12,7 @@ export { nativeChecksum, nativeChecksumMissing } from './native-checksum.ts';
 export { NodeByteStreams } from './node-byte-streams.ts';
 export { nodeCompression, zstdMissing } from './node-compression.ts';
 export { nodeCrypto } from './node-crypto.ts';
+export { sealBytes, unsealBytes } from './sealed-bytes.ts';
 export { NodeDisk } from './node-disk.ts';
 export { NodeProcessNotes } from './node-process-notes.ts';
 export { NodeRandom } from './node-random.ts';

@@ -5,14 +5,14 @@
  *   keyset     {"encryptedKeyset": base64 of a Keyset, sealed with HKDF-SHA-256 of the secret}
  *   property   base64 of the byte 1, the id of a key (4 bytes), and the value, sealed with that key
  */
-import { createCipheriv, createDecipheriv, hkdfSync, randomBytes } from 'node:crypto';
+import { hkdfSync } from 'node:crypto';
+import { sealBytes, unsealBytes } from '@moldau/host';
 import { present } from '@moldau/base';
 import { type Client, json, MoldauError, string } from '@moldau/client';
 import { parseSchema } from '@moldau/schemas';
 import { z } from 'zod';
 
-const ALGORITHM = 'aes-128-gcm';
-const [KEY_BYTES, PREFIX_BYTES, NONCE_BYTES, TAG_BYTES] = [16, 5, 12, 16];
+const [KEY_BYTES, PREFIX_BYTES] = [16, 5];
 const KEYSET_PROTO = `syntax = "proto3";
   message Keyset { uint32 primary = 1; repeated Key keys = 2; }
   message Key { Data data = 1; uint32 id = 3; }
@@ -53,7 +53,7 @@ export async function readCipher(
   for await (const { key, value } of consumer)
     if (key === 'default') sealed = STORED.safeParse(value).data?.encryptedKeyset;
   if (sealed === undefined) throw reject('has no keys for metadata: name their topic, or start without the secret');
-  const keyset = unseal(Buffer.from(sealed, 'base64'), {
+  const keyset = unsealBytes(Buffer.from(sealed, 'base64'), {
     key: Buffer.from(hkdfSync('sha256', secret, '', '', KEY_BYTES)),
   });
   if (keyset === undefined)
@@ -67,29 +67,13 @@ function cipherOf({ primary, keys }: z.infer<typeof KEYSET>): MetadataCipher {
   const primaryKey = present(byPrefix.get(prefixOf(primary)), 'the primary key');
   return {
     encrypt(value) {
-      const nonce = randomBytes(NONCE_BYTES);
-      const cipher = createCipheriv(ALGORITHM, primaryKey, nonce);
-      const sealed = [nonce, cipher.update(value), cipher.final(), cipher.getAuthTag()];
-      return Buffer.concat([Buffer.from(prefixOf(primary), 'hex'), ...sealed]).toString('base64');
+      const sealed = sealBytes(Buffer.from(value), { key: primaryKey });
+      return Buffer.concat([Buffer.from(prefixOf(primary), 'hex'), sealed]).toString('base64');
     },
     decrypt(stored) {
       const bytes = Buffer.from(stored, 'base64');
       const key = byPrefix.get(bytes.toString('hex', 0, PREFIX_BYTES));
-      return key && unseal(bytes.subarray(PREFIX_BYTES), { key })?.toString();
+      return key && unsealBytes(bytes.subarray(PREFIX_BYTES), { key })?.toString();
     },
   };
-}
-
-function unseal(sealed: Buffer, { key }: { readonly key: Buffer }): Buffer | undefined {
-  if (sealed.length < NONCE_BYTES + TAG_BYTES) return undefined;
-  const cipher = createDecipheriv(ALGORITHM, key, sealed.subarray(0, NONCE_BYTES)).setAuthTag(
-    sealed.subarray(-TAG_BYTES),
-  );
-  const plain = cipher.update(sealed.subarray(NONCE_BYTES, -TAG_BYTES));
-  try {
-    return Buffer.concat([plain, cipher.final()]);
-  } catch {
-    // The tag does not fit. Node gives that error no code.
-    return undefined;
-  }
 }
