@@ -826,6 +826,9 @@ importers:
       '@moldau/http':
         specifier: workspace:*
         version: link:../http
+      '@moldau/metadata':
+        specifier: workspace:*
+        version: link:../../cluster/metadata
       '@moldau/registry-client':
         specifier: workspace:*
         version: link:../../foundation/registry-client

@@ -130,7 +130,7 @@ export const LAYERS: Readonly<Record<string, Layer>> = {
   'admin-plans': { workspace: ['base', 'client', 'metadata', 'settings'], npm: [] },
   streams: { workspace: ['base', 'client', 'host', 'records'], npm: ['level'] },
   connect: {
-    workspace: ['base', 'client', 'host', 'http', 'registry-client', 'schemas', 'settings'],
+    workspace: ['base', 'client', 'host', 'http', 'metadata', 'registry-client', 'schemas', 'settings'],
     npm: ['hono', 're2js'],
   },
   connectors: {

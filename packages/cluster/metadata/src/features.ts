@@ -34,6 +34,11 @@ export function allowsDeclaredUsers(features: ReadonlyMap<string, number>): bool
   return (features.get(METADATA_VERSION) ?? 0) >= RELEASE_0_4_LEVEL;
 }
 
+/** Whether Connect may encrypt stored passwords: no worker then returns to a version that cannot read them. */
+export function allowsSealedSettings(features: ReadonlyMap<string, number>): boolean {
+  return (features.get(METADATA_VERSION) ?? 0) >= RELEASE_0_4_LEVEL;
+}
+
 /** Whether a log may store how far it has dropped records that consumers need. */
 export function allowsLossOffset(features: ReadonlyMap<string, number>): boolean {
   return (features.get(METADATA_VERSION) ?? 0) >= RELEASE_0_4_LEVEL;

@@ -1,3 +1,4 @@
+import { isSameDecimal, parseDecimal } from '@moldau/base';
 import { DataError } from './data-error.ts';
 
 /**
@@ -20,9 +21,10 @@ export function isExactNumber(value: unknown): value is ExactNumber {
   return typeof value === 'object' && RAW.isRawJSON(value);
 }
 
-/** Returns the significant digits of a number. If its nearest double has the same ones, it also has the same exponent. */
-export function digitsOf(literal: string): string {
-  return /[1-9](?:\d*[1-9])?/.exec(literal.replace('.', '').replace(/e.*/i, ''))?.[0] ?? '';
+/** Whether JavaScript writes this double as the same number. Most texts are equal, which is much quicker to see. */
+export function isWrittenAs(number: number, literal: string): boolean {
+  const text = String(number);
+  return text === literal || isSameDecimal(text, literal);
 }
 
 /** The most digits that `toPrecision` writes. */
@@ -30,9 +32,10 @@ const PRECISION_MAX = 100;
 
 /** Whether the text of a number can be written again from its nearest double. C writes the double 0.1 as 0.10000000000000001. */
 export function fitsDouble(literal: string): boolean {
-  const [digits, number] = [digitsOf(literal), Number(literal)];
-  if (digits === digitsOf(String(number))) return true;
-  return digits.length <= PRECISION_MAX && digits === digitsOf(number.toPrecision(digits.length));
+  const number = Number(literal);
+  if (isWrittenAs(number, literal)) return true;
+  const precision = /[1-9](\d*[1-9])?/.exec(String(parseDecimal(literal)?.unscaled))?.[0].length ?? Number.POSITIVE_INFINITY;
+  return precision <= PRECISION_MAX && isSameDecimal(number.toPrecision(precision), literal);
 }
 
 /** Returns the double for the text of a number, or throws `DataError` if digits would be lost. */

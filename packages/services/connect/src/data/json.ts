@@ -2,7 +2,7 @@
 
 import { JSON_DEPTH_MAX, type Json, JsonError, NUMBER_LENGTH_MAX, parseJson as parseExactly } from '@moldau/base';
 import { DataError } from './data-error.ts';
-import { digitsOf, exactNumber } from './exact-number.ts';
+import { exactNumber, isWrittenAs } from './exact-number.ts';
 import type { Value } from './schema.ts';
 import { wholeNumber } from './value.ts';
 
@@ -24,7 +24,7 @@ export function parseExactJson(text: string): Value {
 /** Returns the value of a number in JSON, with all its digits. */
 export function exactNumberOf(literal: string): Value {
   const number = numberOf(literal);
-  return typeof number === 'bigint' || digitsOf(String(number)) === digitsOf(literal) ? number : exactNumber(literal);
+  return typeof number === 'bigint' || isWrittenAs(number, literal) ? number : exactNumber(literal);
 }
 
 /** Parses JSON text. `exact` makes the value of each number whose digits a double may not hold. */

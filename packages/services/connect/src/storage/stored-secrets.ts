@@ -1,10 +1,8 @@
 /** The passwords of configurations on their way to and from the topic. In memory they are plain. */
 import { type Client, MoldauError } from '@moldau/client';
+import { allowsSealedSettings } from '@moldau/metadata/features';
 import type { RawConfig } from '../sdk/config.ts';
 import { cipherKey, isSealed, seal, unseal } from './secret-cipher.ts';
-
-/** The level of `metadata.version` after which no worker returns to a version that cannot read sealed values. */
-const SEALING_LEVEL = 19;
 
 interface Parts {
   readonly client: Client;
@@ -66,14 +64,14 @@ export class StoredSecrets {
   /** @throws MoldauError */
   async maySeal(): Promise<boolean> {
     if (this.#keys.length === 0) return false;
-    this.#hasLevel ||= (await this.#level()) >= SEALING_LEVEL;
+    this.#hasLevel ||= allowsSealedSettings(await this.#levels());
     return this.#hasLevel;
   }
 
-  async #level(): Promise<number> {
+  async #levels(): Promise<ReadonlyMap<string, number>> {
     try {
       const { levels } = await this.#parts.client.admin().describeFeatures();
-      return levels.find(({ name }) => name === 'metadata.version')?.level ?? 0;
+      return new Map(levels.map(({ name, level }) => [name, level]));
     } catch (cause) {
       if (!(cause instanceof MoldauError && cause.code === 'CLUSTER_AUTHORIZATION_FAILED')) throw cause;
       const message =
