@@ -1,6 +1,7 @@
 /**
  * The sample is the directory of a node with both roles. The cluster file `shop.json` has created the user `ann`, and a
- * command the user `bob`. A Connect worker has stored the stopped connector below, and has encrypted its secrets.
+ * command the user `bob`. The file `staff` has stated the members of the team `audit`.
+ * A Connect worker has stored the stopped connector below, and has encrypted its secrets.
  * The compacted topic `prices` has dropped a tombstone that the group `readers` has not read.
  */
 import { writeFileSync } from 'node:fs';
@@ -37,6 +38,9 @@ test('stored node: a directory of level 19 opens with its loss offsets, owners o
   expect(await moldau(['-b', grpc, 'cluster', 'apply', file, '--yes'])).toMatchObject({ code: 0 });
   const users = (await moldau(['-b', grpc, 'user', 'list'])).out;
   expect([users.includes('ann'), users.includes('bob')]).toEqual([false, true]);
+
+  writeFileSync(file, JSON.stringify({ name: 'staff' }));
+  expect((await moldau(['-b', grpc, 'cluster', 'apply', file, '--dry-run'])).out).toContain('members of Group:audit');
 
   const worker = await startWorker({
     client: { bootstrap: [grpc] },

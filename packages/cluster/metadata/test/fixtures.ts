@@ -87,6 +87,9 @@ export const record = {
   noMember: (team: string, user: string): MetadataRecord => ({
     record: { kind: 'removeMembership', value: { team, user } },
   }),
+  declaredList: (user: string, file: string): MetadataRecord => ({
+    record: { kind: 'declaredList', value: { principal: `User:${user}`, isMembers: false, file } },
+  }),
   credential: (user: string, seed: number): MetadataRecord => ({
     record: {
       kind: 'scramCredential',

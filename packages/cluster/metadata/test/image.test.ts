@@ -246,12 +246,14 @@ function play(
                           record.credential(`user-${topic}`, value),
                           record.token(`t-${topic}`, value),
                           record.member(`team-${value}`, `user-${topic}`),
+                          record.declaredList(`user-${topic}`, `file-${value}`),
                         ]
                       : kind === 8
                         ? [
                             record.noCredential(`user-${topic}`),
                             record.noToken(`t-${topic}`),
                             record.noMember(`team-${value}`, `user-${topic}`),
+                            record.declaredList(`user-${topic}`, ''),
                           ]
                         : [
                             record.config(

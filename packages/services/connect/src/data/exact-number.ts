@@ -34,7 +34,8 @@ const PRECISION_MAX = 100;
 export function fitsDouble(literal: string): boolean {
   const number = Number(literal);
   if (isWrittenAs(number, literal)) return true;
-  const precision = /[1-9](\d*[1-9])?/.exec(String(parseDecimal(literal)?.unscaled))?.[0].length ?? Number.POSITIVE_INFINITY;
+  const precision =
+    /[1-9](\d*[1-9])?/.exec(String(parseDecimal(literal)?.unscaled))?.[0].length ?? Number.POSITIVE_INFINITY;
   return precision <= PRECISION_MAX && isSameDecimal(number.toPrecision(precision), literal);
 }
 

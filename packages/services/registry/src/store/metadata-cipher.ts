@@ -6,9 +6,9 @@
  *   property   base64 of the byte 1, the id of a key (4 bytes), and the value, sealed with that key
  */
 import { hkdfSync } from 'node:crypto';
-import { sealBytes, unsealBytes } from '@moldau/host';
 import { present } from '@moldau/base';
 import { type Client, json, MoldauError, string } from '@moldau/client';
+import { sealBytes, unsealBytes } from '@moldau/host';
 import { parseSchema } from '@moldau/schemas';
 import { z } from 'zod';
 
