@@ -436,6 +436,8 @@ export const EXPORTS: Readonly<Record<string, Readonly<Record<string, string>>>>
   cli: { '.': './src/index.ts', './authority': './src/authority/index.ts' },
   // The second one is for the tests of the broker. It is not published.
   controller: { '.': './src/index.ts', './parts': './src/parts.ts' },
+  // The second one has only the gates, so that the threads of Connect load nothing else.
+  metadata: { '.': './src/index.ts', './features': './src/features.ts' },
   // The second one loads gRPC. The last two load nothing from npm.
   host: {
     '.': './src/index.ts',

@@ -9,8 +9,8 @@ import { KAFKA_PROBES } from './kafka-probes.ts';
 import type { Probe, Scene } from './probe.ts';
 
 const PAGE = readFileSync(new URL('../../../../../../docs/reference/permissions.md', import.meta.url), 'utf8');
-/** The calls that only `moldau mirror` makes. They are no public API, so the page leaves them out. */
-const OF_MIRRORS = `
+/** The calls that only `moldau mirror` and `moldau cluster apply` make. They are no public API, so the page leaves them out. */
+const OF_COMMANDS = `
 | - | MirrorOffsets | Alter on Cluster; Read on Topic; Read on Group |
 | - | MirrorQueue | Alter on Cluster; Read on Topic; Read on Group |
 | - | ClaimPositions | Alter on Cluster; Read on Topic |
@@ -24,7 +24,7 @@ const OF_MIRRORS = `
 | - | DeclareLists | Alter on Cluster |
 | - | ImportUsers | Alter on Cluster |
 `;
-const ROWS = [...(PAGE + OF_MIRRORS).matchAll(/^\| (?!Kafka API)(.*) \|$/gm)].map(([, cells = '']) =>
+const ROWS = [...(PAGE + OF_COMMANDS).matchAll(/^\| (?!Kafka API)(.*) \|$/gm)].map(([, cells = '']) =>
   cells.split(' | '),
 );
 
