@@ -3,8 +3,8 @@ import type { StreamMethod, UnaryMethod } from '@moldau/base';
 import { lengthDelimitedEnd, readMapEntry, type MessageCodec, messageCodec, readNested, writeNested } from '../codec.ts';
 import { int64Read, int64Write } from '../int64.ts';
 import { type EnumCodec, enumCodec } from '../enum-codec.ts';
-import { AclFilter, AddVoterRequest, AddVoterResponse, AdoptionResponse, AlterClientQuotasRequest, AlterClientQuotasResponse, AlterConfigsRequest, AlterConfigsResponse, AlterMirrorRequest, AlterMirrorResponse, AlterPartitionReassignmentsRequest, AlterPartitionReassignmentsResponse, AlterScramCredentialsRequest, AlterScramCredentialsResponse, AlterTeamsRequest, AlterTeamsResponse, BeginAdoptionRequest, CreateAclsRequest, CreateAclsResponse, CreatePartitionsRequest, CreatePartitionsResponse, CreateTopicsRequest, CreateTopicsResponse, DeclareQueueRequest, DeclareQueueResponse, DeleteAclsRequest, DeleteAclsResponse, DeleteTopicsRequest, DeleteTopicsResponse, DescribeFeaturesRequest, DescribeFeaturesResponse, DescribeQuorumRequest, DescribeQuorumResponse, ElectLeadersRequest, ElectLeadersResponse, ImportUsersRequest, ImportUsersResponse, MayStopRequest, MayStopResponse, MirrorGuard, Outcome, RemoveVoterRequest, RemoveVoterResponse, RepairReplicaRequest, RepairReplicaResponse, ResetStoreRequest, ResetStoreResponse, UnregisterBrokerRequest, UnregisterBrokerResponse, UpdateFeaturesRequest, UpdateFeaturesResponse } from './controller-v1.ts';
-import { Acl, Membership, QueueRecord, QuotaEntityPart, ScramCredentialRecord, aclOperationCodec, aclResourceTypeCodec, configResourceTypeCodec, scramMechanismCodec, type AclOperation, type AclResourceType, type ConfigResourceType, type ScramMechanism } from './metadata-v1.ts';
+import { AclFilter, AddVoterRequest, AddVoterResponse, AdoptionResponse, AlterClientQuotasRequest, AlterClientQuotasResponse, AlterConfigsRequest, AlterConfigsResponse, AlterMirrorRequest, AlterMirrorResponse, AlterPartitionReassignmentsRequest, AlterPartitionReassignmentsResponse, AlterScramCredentialsRequest, AlterScramCredentialsResponse, AlterTeamsRequest, AlterTeamsResponse, BeginAdoptionRequest, CreateAclsRequest, CreateAclsResponse, CreatePartitionsRequest, CreatePartitionsResponse, CreateTopicsRequest, CreateTopicsResponse, DeclareListsRequest, DeclareListsResponse, DeclareQueueRequest, DeclareQueueResponse, DeleteAclsRequest, DeleteAclsResponse, DeleteTopicsRequest, DeleteTopicsResponse, DescribeFeaturesRequest, DescribeFeaturesResponse, DescribeQuorumRequest, DescribeQuorumResponse, ElectLeadersRequest, ElectLeadersResponse, ImportUsersRequest, ImportUsersResponse, MayStopRequest, MayStopResponse, MirrorGuard, Outcome, RemoveVoterRequest, RemoveVoterResponse, RepairReplicaRequest, RepairReplicaResponse, ResetStoreRequest, ResetStoreResponse, UnregisterBrokerRequest, UnregisterBrokerResponse, UpdateFeaturesRequest, UpdateFeaturesResponse } from './controller-v1.ts';
+import { Acl, DeclaredListRecord, Membership, QueueRecord, QuotaEntityPart, ScramCredentialRecord, aclOperationCodec, aclResourceTypeCodec, configResourceTypeCodec, scramMechanismCodec, type AclOperation, type AclResourceType, type ConfigResourceType, type ScramMechanism } from './metadata-v1.ts';
 
 const NO_BYTES = new Uint8Array(0);
 
@@ -2609,25 +2609,56 @@ export const DescribeScramCredentialsRequest: MessageCodec<DescribeScramCredenti
 
 export interface DescribeScramCredentialsResponse {
   readonly users: readonly DescribedScramUser[];
+  /** Set for a request without names, if the cluster remembers what its cluster files declare: from level 19. */
+  readonly declared?: DeclaredLists | undefined;
 }
 export const DescribeScramCredentialsResponse: MessageCodec<DescribeScramCredentialsResponse> = messageCodec<DescribeScramCredentialsResponse>({
-  empty: () => ({ users: [] }),
+  empty: () => ({ users: [], declared: undefined }),
   write(w, m) {
     for (const item of m.users) writeNested(w, 10, DescribedScramUser, item);
+    if (m.declared !== undefined) writeNested(w, 18, DeclaredLists, m.declared);
   },
   read(r, end) {
     const users: DescribedScramUser[] = [];
+    let declared: DeclaredLists | undefined = undefined;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
         case 10:
           users.push(readNested(r, DescribedScramUser));
           break;
+        case 18:
+          declared = readNested(r, DeclaredLists);
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { users };
+    return { users, declared };
+  },
+});
+
+export interface DeclaredLists {
+  readonly lists: readonly DeclaredListRecord[];
+}
+export const DeclaredLists: MessageCodec<DeclaredLists> = messageCodec<DeclaredLists>({
+  empty: () => ({ lists: [] }),
+  write(w, m) {
+    for (const item of m.lists) writeNested(w, 10, DeclaredListRecord, item);
+  },
+  read(r, end) {
+    const lists: DeclaredListRecord[] = [];
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          lists.push(readNested(r, DeclaredListRecord));
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { lists };
   },
 });
 
@@ -11733,6 +11764,8 @@ export const ApiService: {
   readonly alterClientQuotas: UnaryMethod<AlterClientQuotasRequest, AlterClientQuotasResponse>;
   readonly alterScramCredentials: UnaryMethod<AlterScramCredentialsRequest, AlterScramCredentialsResponse>;
   readonly alterTeams: UnaryMethod<AlterTeamsRequest, AlterTeamsResponse>;
+  /** For `moldau cluster apply` alone. */
+  readonly declareLists: UnaryMethod<DeclareListsRequest, DeclareListsResponse>;
   /** For `moldau mirror` alone. They need TLS, and a caller that users.export.principals or users.import.principals names. */
   readonly exportUsers: UnaryMethod<ExportUsersRequest, ExportUsersResponse>;
   readonly importUsers: UnaryMethod<ImportUsersRequest, ImportUsersResponse>;
@@ -11813,6 +11846,7 @@ export const ApiService: {
   alterClientQuotas: { kind: 'unary', path: '/moldau.api.v1.Api/AlterClientQuotas', request: AlterClientQuotasRequest, response: AlterClientQuotasResponse },
   alterScramCredentials: { kind: 'unary', path: '/moldau.api.v1.Api/AlterScramCredentials', request: AlterScramCredentialsRequest, response: AlterScramCredentialsResponse },
   alterTeams: { kind: 'unary', path: '/moldau.api.v1.Api/AlterTeams', request: AlterTeamsRequest, response: AlterTeamsResponse },
+  declareLists: { kind: 'unary', path: '/moldau.api.v1.Api/DeclareLists', request: DeclareListsRequest, response: DeclareListsResponse },
   exportUsers: { kind: 'unary', path: '/moldau.api.v1.Api/ExportUsers', request: ExportUsersRequest, response: ExportUsersResponse },
   importUsers: { kind: 'unary', path: '/moldau.api.v1.Api/ImportUsers', request: ImportUsersRequest, response: ImportUsersResponse },
   electLeaders: { kind: 'unary', path: '/moldau.api.v1.Api/ElectLeaders', request: ElectLeadersRequest, response: ElectLeadersResponse },
