@@ -1,3 +1,6 @@
+/** A short queue keeps this many cleared places, since a copy at almost every shift would double its cost. */
+const CLEARED_MAX = 32;
+
 /**
  * A queue whose first item leaves in constant time. Use it for every queue that can hold thousands of items:
  * `Array.shift` moves all items of a large array, so emptying one takes quadratic time.
@@ -56,7 +59,7 @@ export class Fifo<T> implements Iterable<T> {
     const item = this.#items[this.#head];
     this.#items[this.#head++] = undefined;
     // Each copied item is paid for by one that has left.
-    if (this.#head >= this.length) {
+    if (this.#head >= Math.max(this.length, CLEARED_MAX)) {
       this.#items = this.#items.slice(this.#head);
       this.#head = 0;
     }
