@@ -68,14 +68,11 @@ export async function onOwnCluster(
       ...(faults.some(stallsDisk) ? [importOf('disk-delay')] : []),
     ],
   };
-  let isOld = oldFile !== undefined;
   const useThisVersion = (): void => {
-    isOld = false;
     cluster?.useProgram(thisVersion);
   };
-  // The controllers of version 0.2 reject a rack.
   const hasRack = ({ role }: NodePlan): boolean =>
-    role === 'broker' ? zones || faults.some(losesZone) || has('distant-zones') : zones && !isOld;
+    role === 'broker' ? zones || faults.some(losesZone) || has('distant-zones') : zones;
   const stopDeadlineMs =
     SHUTDOWN_LIMITS_MAX * Math.max(SHUTDOWN_MS, Number(settings['controlled.shutdown.timeout.ms'] ?? 0));
   let standby: LocalCluster | undefined;

@@ -33,7 +33,7 @@ async function untilMayStop(nodeId: number, context: FaultContext): Promise<void
   try {
     await context.until(isAllowed, () => `node ${nodeId} to be allowed to stop (${reasons.join('; ')})`);
   } catch (error) {
-    // The Kafka protocol and older versions do not have the question.
+    // The Kafka protocol does not have the question.
     if (!(error instanceof MoldauError && error.code === 'UNSUPPORTED_VERSION')) throw error;
     await context.untilInSync();
   }
