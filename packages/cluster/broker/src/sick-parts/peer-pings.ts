@@ -41,7 +41,7 @@ interface Peer {
   isConnected: boolean;
   /** Whether the last ping found that no process listens. */
   isGone: boolean;
-  /** Whether it has answered the last ping, and did not say that it lacks a controller.  */
+  /** Whether it has answered the last ping, and did not say that it lacks a controller. */
   hasController: boolean;
   isOpen: boolean;
   /** Whether a ping was sent since the last answer. */

@@ -178,7 +178,7 @@ export class FrameLog {
     return this.#files.reduce((sum, file) => sum + file.sizeBytes, 0) + this.#endBytes;
   }
 
-  /** Lets the log go on in files that bypass the page cache.  */
+  /** Lets the log go on in files that bypass the page cache. */
   useDirectIo(blockBytes: number): void {
     this.#blockBytes = blockBytes;
   }

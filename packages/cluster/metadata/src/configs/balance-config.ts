@@ -28,7 +28,7 @@ export function isCordoned(image: ClusterImage, brokerId: NodeId): boolean {
   return cordonedPaths(image, brokerId).includes('*');
 }
 
-/** Returns why `cordoned.log.dirs` cannot have this value.  */
+/** Returns why `cordoned.log.dirs` cannot have this value. */
 export function cordonProblem({
   name,
   value = '',

@@ -1,4 +1,4 @@
-/** What the brokers' rules share with the fallback that tools use for Apache Kafka and older brokers. */
+/** What the brokers' rules share with the fallback that tools use for Apache Kafka. */
 import type { NodeId } from '@moldau/base';
 import { ClusterProblem } from '@moldau/proto';
 import { integerValue, NORMAL_WAIT_MS } from '@moldau/settings';

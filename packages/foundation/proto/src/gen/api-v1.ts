@@ -610,7 +610,7 @@ export interface FetchPush {
   readonly abortedTransactions: readonly AbortedTransaction[];
   /** The subscription has ended without an error: the client should subscribe at this follower in its rack. */
   readonly readReplica: ReadReplica | undefined;
-  /** With records, and in the answer to `confirm`. Left out below level 18 of `metadata.version`. */
+  /** With records, and in the answer to `confirm`. */
   readonly purge: Purge | undefined;
 }
 export const FetchPush: MessageCodec<FetchPush> = messageCodec<FetchPush>({
@@ -2800,7 +2800,6 @@ export const ScramCredentialInfo: MessageCodec<ScramCredentialInfo> = messageCod
   },
 });
 
-/** Below level 17 it is rejected with UNSUPPORTED_VERSION. */
 export interface DescribeTeamsRequest {
 }
 export const DescribeTeamsRequest: MessageCodec<DescribeTeamsRequest> = messageCodec<DescribeTeamsRequest>({
@@ -8338,7 +8337,7 @@ export interface FindJobRequest {
   readonly partitions: readonly number[];
   /** Brokers up to 0.2 refuse an id that begins with @. */
   readonly id: string;
-  /** Asks what has become of the newest ten. Needs level 18 of `metadata.version`. */
+  /** Asks what has become of the newest ten. */
   readonly withFates: boolean;
 }
 export const FindJobRequest: MessageCodec<FindJobRequest> = messageCodec<FindJobRequest>({
@@ -8550,7 +8549,7 @@ export const DescribeTakeoversRequest: MessageCodec<DescribeTakeoversRequest> = 
 
 export interface DescribeTakeoversResponse {
   readonly clusterId: string;
-  /** Whether a failover to this cluster is announced here: from level 17 of metadata.version. */
+  /** Always true. Copiers of 0.3.0 ask whether a failover to this cluster is announced here. */
   readonly isSupported: boolean;
   /** The last one from each cluster. */
   readonly takeovers: readonly Takeover[];
@@ -8722,7 +8721,7 @@ export interface AppendMirroredRequest {
   readonly records: Uint8Array;
   /** Records below this offset are deleted. It may exceed the end of the log only if `records` is empty. */
   readonly logStartOffset: number;
-  /** From level 18. Needs mirror.state=stopped instead, which keeps copiers out while a failover restores a saved copy. */
+  /** Needs mirror.state=stopped instead, which keeps copiers out while a failover restores a saved copy. */
   readonly isStopped: boolean;
   /** Tombstones and markers below it were never copied. It becomes the log's purge offset once the log reaches it. */
   readonly purgeOffset: number;
@@ -8798,7 +8797,7 @@ export interface TruncateMirroredRequest {
   readonly offset: number;
   /** If the log ends elsewhere beyond `offset`, nothing is changed, and the error is INVALID_RECORD_STATE. */
   readonly expectedEnd: number;
-  /** From level 18. Needs mirror.state=mirroring instead, so that a copier removes nothing after a failover has begun. */
+  /** Needs mirror.state=mirroring instead, so that a copier removes nothing after a failover has begun. */
   readonly isMirroring: boolean;
   readonly guard?: MirrorGuard | undefined;
 }
@@ -9314,7 +9313,6 @@ export interface DescribePositionsResponse {
   readonly nextPage: string;
   /** Topics in which a group that the client may not describe has a position. */
   readonly hiddenTopicIds: readonly string[];
-  /** Absent below level 18. */
   readonly declarations: KnownDeclarations | undefined;
   /**
    * For each of `compared_leaders`: the offset up to which the log still has that leader's records. It is -1 if this
@@ -9706,7 +9704,7 @@ export interface OffsetToMirror {
   readonly metadata: string;
   /** -1: none is stored. */
   readonly expectedOffset: number;
-  /** From level 18: deletes the stored offset. */
+  /** Deletes the stored offset. */
   readonly isDeleted: boolean;
 }
 export const OffsetToMirror: MessageCodec<OffsetToMirror> = messageCodec<OffsetToMirror>({
@@ -11179,7 +11177,7 @@ export interface QueueCounts {
   readonly running: number;
   /**
    * Records that were given up, and records that were deleted from the log before they were done. Both count from the
-   * last reset of the offsets, and are absent below level 12 of `metadata.version`.
+   * last reset of the offsets.
    */
   readonly failed: number | undefined;
   readonly deleted: number | undefined;
@@ -11267,7 +11265,6 @@ export const QueueCounts: MessageCodec<QueueCounts> = messageCodec<QueueCounts>(
   },
 });
 
-/** Needs level 17 of `metadata.version`. */
 export interface ListJobsRequest {
   readonly groupId: string;
   readonly topicId: string;
@@ -11486,7 +11483,6 @@ export const JobHeader: MessageCodec<JobHeader> = messageCodec<JobHeader>({
   },
 });
 
-/** Needs level 17 of `metadata.version`. */
 export interface AlterJobRequest {
   readonly groupId: string;
   readonly topicId: string;
@@ -11642,7 +11638,7 @@ export interface AlterJobResponse {
   /** The record was delivered before, or an earlier leader may have delivered it. */
   readonly mayHaveStarted: boolean;
   /**
-   * Whether the cluster frees the ids of cancelled jobs, which it does from level 18 of `metadata.version` on.
+   * Whether the cluster frees the ids of cancelled jobs.
    * False also if the partition has so many cancellations that it may forget some.
    */
   readonly freesIds: boolean;

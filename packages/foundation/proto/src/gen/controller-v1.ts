@@ -2247,7 +2247,7 @@ export interface RemoveTailRequest {
   readonly leaderEpoch: number;
   /** The first offset to remove. */
   readonly offset: number;
-  /** From level 18. The topic must have mirror.state=mirroring, and not stopped. */
+  /** The topic must have mirror.state=mirroring, and not stopped. */
   readonly isMirroring: boolean;
   readonly guard?: MirrorGuard | undefined;
 }
@@ -2655,7 +2655,7 @@ export interface TopicFromManifests {
   readonly configs: ReadonlyMap<string, string>;
   /** The first leader epoch of each partition that has a manifest. */
   readonly leaderEpochs: readonly number[];
-  /** From level 18: the declarations of its queues. They get its topic id. */
+  /** The declarations of its queues. They get its topic id. */
   readonly queues: readonly QueueRecord[];
 }
 export const TopicFromManifests: MessageCodec<TopicFromManifests> = messageCodec<TopicFromManifests>({
@@ -4210,7 +4210,7 @@ export const ImportedUser: MessageCodec<ImportedUser> = messageCodec<ImportedUse
   },
 });
 
-/** Makes all changes or none. It can be repeated, and needs level 17. */
+/** Makes all changes or none. It can be repeated. */
 export interface AlterTeamsRequest {
   readonly additions: readonly Membership[];
   readonly removals: readonly Membership[];
@@ -4592,7 +4592,7 @@ export const AlterMirrorResponse: MessageCodec<AlterMirrorResponse> = messageCod
   },
 });
 
-/** From level 18. Makes a request fail if the mirror has had a transition since this turn. */
+/** Makes a request fail if the mirror has had a transition since this turn. */
 export interface MirrorGuard {
   readonly name: string;
   readonly peerClusterId: string;
@@ -5256,7 +5256,7 @@ export interface QuorumAppend {
   /** The entries have consecutive indexes from prev_index + 1 on. */
   readonly entries: readonly QuorumEntry[];
   readonly commitIndex: number;
-  /** Number of the leader's latest check that it still leads. 0 while metadata.version is below level 3. */
+  /** Number of the leader's latest check that it still leads. */
   readonly confirmRound: number;
 }
 export const QuorumAppend: MessageCodec<QuorumAppend> = messageCodec<QuorumAppend>({
@@ -6049,9 +6049,9 @@ export const ControllerService: {
   readonly deleteKeptTopics: UnaryMethod<DeleteKeptTopicsRequest, DeleteTopicsResponse>;
   readonly createPartitions: UnaryMethod<CreatePartitionsRequest, CreatePartitionsResponse>;
   readonly alterConfigs: UnaryMethod<AlterConfigsRequest, AlterConfigsResponse>;
-  /** Stores the declaration of a queue together with the configs that follow from it. Needs level 18 of metadata.version. */
+  /** Stores the declaration of a queue together with the configs that follow from it. */
   readonly storeQueue: UnaryMethod<StoreQueueRequest, DeclareQueueResponse>;
-  /** Ends the declaration of a queue, and stores where the next queue of its name begins. Needs level 18. */
+  /** Ends the declaration of a queue, and stores where the next queue of its name begins. */
   readonly deleteQueue: UnaryMethod<DeleteQueueRequest, DeleteQueueResponse>;
   /** Moves replicas to other brokers, or cancels a move (KIP-455). Answered when the move has begun. */
   readonly alterPartitionReassignments: UnaryMethod<AlterPartitionReassignmentsRequest, AlterPartitionReassignmentsResponse>;
@@ -6062,12 +6062,10 @@ export const ControllerService: {
   readonly setDelegationTokenExpiry: UnaryMethod<SetDelegationTokenExpiryRequest, DelegationTokenResponse>;
   readonly alterClientQuotas: UnaryMethod<AlterClientQuotasRequest, AlterClientQuotasResponse>;
   readonly alterScramCredentials: UnaryMethod<AlterScramCredentialsRequest, AlterScramCredentialsResponse>;
-  /** From level 17 of metadata.version. */
   readonly importUsers: UnaryMethod<ImportUsersRequest, ImportUsersResponse>;
   readonly alterTeams: UnaryMethod<AlterTeamsRequest, AlterTeamsResponse>;
   /** From level 19 of metadata.version. */
   readonly declareLists: UnaryMethod<DeclareListsRequest, DeclareListsResponse>;
-  /** From level 18 of metadata.version. */
   readonly alterMirror: UnaryMethod<AlterMirrorRequest, AlterMirrorResponse>;
   readonly describeFeatures: UnaryMethod<DescribeFeaturesRequest, DescribeFeaturesResponse>;
   readonly updateFeatures: UnaryMethod<UpdateFeaturesRequest, UpdateFeaturesResponse>;
@@ -6082,7 +6080,7 @@ export const ControllerService: {
   readonly finishAdoption: UnaryMethod<FinishAdoptionRequest, AdoptionResponse>;
   /** Gives the leaders a new epoch, in which no deletion that was prepared in the named one can succeed. */
   readonly renewLeaders: UnaryMethod<RenewLeadersRequest, AdoptionResponse>;
-  /** A leader asks that all replicas drop the last records of a stopped copy. From level 17 of metadata.version on. */
+  /** A leader asks that all replicas drop the last records of a stopped copy. */
   readonly removeTail: UnaryMethod<RemoveTailRequest, RemoveTailResponse>;
   /**
    * Draws new ids for the cluster folder (store) and all tiered topics. Records that are only in the bucket are given

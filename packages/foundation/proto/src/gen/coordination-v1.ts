@@ -3004,7 +3004,7 @@ export const ShareCoordinationService: {
   readonly mirrorShareState: UnaryMethod<MirrorQueueRequest, MirrorQueueResponse>;
   /** Sent by the leader of a partition to the leader of partition 0, which keeps the `share.rate.limit` of the topic. */
   readonly takePermits: UnaryMethod<TakePermitsRequest, TakePermitsResponse>;
-  /** Sent by the leader of partition 0 to the coordinator of that partition. Needs level 18 of `metadata.version`. */
+  /** Sent by the leader of partition 0 to the coordinator of that partition. */
   readonly storeRateWindow: UnaryMethod<StoreRateWindowRequest, StoreRateWindowResponse>;
 } = {
   openShareState: { kind: 'unary', path: '/moldau.coordination.v1.ShareCoordination/OpenShareState', request: OpenShareStateRequest, response: OpenShareStateResponse },

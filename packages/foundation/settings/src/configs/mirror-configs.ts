@@ -42,7 +42,7 @@ export const MIRROR_CONFIGS: readonly ConfigDefinition[] = [
   managedConfig('mirror.error', TEXT, '', 'Why the mirror no longer copies this topic. Set by moldau mirror.'),
 ];
 
-/** What a planned failover notes on the topics of its source.  */
+/** What a planned failover notes on the topics of its source. */
 export const CLOSED_GROUP_CONFIGS: readonly ConfigDefinition[] = [
   managedConfig(
     'mirror.closed.groups',

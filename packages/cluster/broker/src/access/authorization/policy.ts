@@ -73,7 +73,7 @@ export class Policy {
     return acls === this.acls && teams === this.#rules.teams && configs === this.#rules.configs;
   }
 
-  /** Returns the given and the stored teams of a user.  */
+  /** Returns the given and the stored teams of a user. */
   teamsOf({ principal, teams = [] }: Omit<AclClient, 'host'>): readonly string[] {
     if (!principal.startsWith(USER_TYPE)) return [];
     const stored = this.#rules.teams.get(principal.slice(USER_TYPE.length));

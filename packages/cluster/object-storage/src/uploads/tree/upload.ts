@@ -29,7 +29,7 @@ interface UploadTask {
   readonly repacks: boolean;
   /** Set for a topic with declared queues and no compaction by key. The duplicate jobs that it drops were never in its log. */
   readonly dropsDuplicates?: boolean;
-  /** What the bucket keeps besides the batches.  */
+  /** What the bucket keeps besides the batches. */
   readonly state: { readonly log: Pick<PartitionLog, 'producerSnapshot' | 'ageNowMs'>; readonly ledMs: number };
   /** Called for damage that does not stop the upload. */
   readonly onDamage: (damage: DamagedRange) => void;
