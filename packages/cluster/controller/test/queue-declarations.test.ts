@@ -99,9 +99,8 @@ test.each([
   ['topic dlq.q retention.ms 5000', /failed jobs/],
   ['topic dlq.q cleanup.policy compact', /failed jobs/],
   ['topic dlq.q queue.groups q', /belongs to topic q/],
-  // After these two codes a client of 0.2 goes on.
-  ['group q share.rate.limit 99', /^GROUP_AUTHORIZATION_FAILED/],
-  ['topic q queue.max.bytes 99', /^TOPIC_AUTHORIZATION_FAILED/],
+  ['group q share.rate.limit 99', /^POLICY_VIOLATION.*needs share.rate.limit=/],
+  ['topic q queue.max.bytes 99', /^POLICY_VIOLATION.*needs queue.max.bytes=/],
   ['group q share.delivery.count.limit 9', /^ok/],
   ['group q share.paused true', /^ok/],
   ['topic q queue.id.window.ms 5000', /^ok/],

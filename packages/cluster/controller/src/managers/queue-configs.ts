@@ -15,7 +15,7 @@ import { ConfigChange, type QueueRecord, QueueRules } from '@moldau/proto';
 
 /** The configs of a queue's topic or group that only a request which names them changes. */
 const OF_QUEUES = /^(queue|share|errors\.deadletterqueue)\./;
-/** The configs that a client of 0.2 writes at each start. It goes on without them only if it is not authorized. */
+/** The configs that limit a queue. */
 export const LIMITS: RegExp = /^(queue|share\.rate)\./;
 
 const TAKES_LETTERS = 'errors.deadletterqueue.group.enable';
@@ -140,13 +140,12 @@ export function queueChanges(
     const undone = missing.find((each) => asked.some((change) => isSameConfig(each, change)));
     if (undone === undefined) return missing;
     const { name, value, isMinimum, resourceType } = undone;
-    const denial = resourceType === 'group' ? 'GROUP_AUTHORIZATION_FAILED' : 'TOPIC_AUTHORIZATION_FAILED';
     const advice =
       resourceType === 'topic' && resource.name !== queue.topic
         ? 'It keeps its failed jobs here. Remove them with moldau dead-letter resend or discard.'
         : 'Change its declaration, in defineQueue or the cluster file.';
     const message = `Queue ${queue.record.name} needs ${name}=${value}${isMinimum ? ' or more' : ''}. ${advice}`;
-    throw new RequestError(LIMITS.test(name) ? denial : 'POLICY_VIOLATION', message);
+    throw new RequestError('POLICY_VIOLATION', message);
   });
   // Queues may share a dead-letter topic. The last change of a config counts, so that must be the highest minimum.
   const rank = ({ isMinimum, value }: Requirement): number => (isMinimum ? Number(value) : 0);
