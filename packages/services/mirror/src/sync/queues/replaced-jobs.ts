@@ -49,11 +49,9 @@ async function sharedEnds(
 ): Promise<Offset[]> {
   const topicIds = [...new Set(comparedLeaders.map(({ topicId }) => topicId))];
   const found = await sourcePositions(clusters, { topicIds, ofQueues: true, comparedLeaders }, call);
-  const answers = typeof found === 'string' ? [[]] : found.map((each) => each.sharedEnds);
-  // During an upgrade, the leader may be a broker that cannot be asked. Its states are copied as they are.
-  const unanswered = answers.some((ends) => ends.length === 0) ? Infinity : -1;
+  const answers = typeof found === 'string' ? [] : found.map((each) => each.sharedEnds);
   return comparedLeaders.map((_, at) => {
     const ends = answers.map((each) => each[at] ?? -1).filter((end) => end >= 0);
-    return ends.length === 0 ? unanswered : Math.min(...ends);
+    return ends.length === 0 ? -1 : Math.min(...ends);
   });
 }
