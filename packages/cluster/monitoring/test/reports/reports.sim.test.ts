@@ -102,12 +102,12 @@ test('reports: a sender without the right warns once, and reports when it gets t
   expect([warnings, (await listAt(world)).reports.length]).toEqual([['client.report_refused'], 1]);
 });
 
-test('reports: Kafka gets no call, a server without the call one a minute, and a mixed cluster all reports', async () => {
+test('reports: Kafka gets no call, and an address that is no broker is passed over, or warned of', async () => {
   const world = await open();
-  const [kafka, old] = [instance(world, 'kafka', [BOOTSTRAP.Kafka]), instance(world, 'old', ['controller:19090'])];
+  const [kafka, wrong] = [instance(world, 'kafka', [BOOTSTRAP.Kafka]), instance(world, 'wrong', ['controller:19090'])];
   for (const host of ['a', 'b', 'c']) instance(world, host, ['controller:19090', BOOTSTRAP.gRPC]);
   await world.run(50_000);
-  expect([kafka.debugs, kafka.warnings, old.debugs, old.warnings]).toEqual([[], [], ['client.report_refused'], []]);
+  expect([kafka.debugs, kafka.warnings, wrong.debugs, wrong.warnings]).toEqual([[], [], [], ['client.report_refused']]);
   expect((await listAt(world)).reports).toMatchObject([{ clientIds: ['a', 'b', 'c'] }]);
 });
 

@@ -128,7 +128,7 @@ async function leadersOf(
 }
 
 /**
- * Kafka and older brokers do not tell what they cover. They are taken to cover what they have led in one epoch from before
+ * Over the Kafka protocol, brokers do not tell what they cover. They are taken to cover what they have led in one epoch from before
  * the list until after it. A leader that was elected in between may have answered before its election.
  */
 function uncovered(

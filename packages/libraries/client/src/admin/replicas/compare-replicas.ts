@@ -110,7 +110,7 @@ async function compareReachable(
           unknown.set(
             brokerId,
             error.code === 'UNSUPPORTED_VERSION'
-              ? 'a comparison needs Moldau 0.3 or later, and a gRPC address'
+              ? 'a comparison needs the gRPC address of a Moldau cluster'
               : error.message,
           );
         throw error;

@@ -7,7 +7,7 @@ import type { OwnReport, Reporter, ReportSource } from './report-types.ts';
 /** Time within which a new state of a task is reported. */
 const LOOK_EVERY_MS = 1_000;
 const SEND_EVERY_MS = 5_000;
-/** Pause after the brokers have refused a report. They may be upgraded, or get an ACL. */
+/** Pause after the brokers have refused a report. They may get an ACL. */
 const REFUSED_PAUSE_MS = 60_000;
 const CALL_MS = 2_000;
 /** Longest time that a closing application waits for its last report to be sent. */
@@ -90,7 +90,7 @@ export class ReportSender implements Reporter {
     });
   }
 
-  /** Tries each broker once. @throws MoldauError if one refuses the reports, or if all are too old */
+  /** Tries each broker once. @throws MoldauError if one refuses the reports, or if no address is a broker's */
   async #send(reports: readonly WorkReport[], { isLast }: { readonly isLast: boolean }): Promise<void> {
     const { calls, clientId, connections, ports } = this.#parts;
     const { kind, owner } = this.#source;
@@ -100,7 +100,7 @@ export class ReportSender implements Reporter {
     if (this.#parts.standby !== undefined)
       this.#address = calls.addressesInTurn().find((each) => each === this.#address);
     const addresses = new Set([this.#address ?? [], calls.addressesInTurn()].flat());
-    let oldCount = 0;
+    let strangerCount = 0;
     for (const address of addresses) {
       const timeoutMs = Math.min(CALL_MS, Math.floor(deadlineMs - ports.clock.nowMs()));
       if (timeoutMs <= 0 || (!isLast && this.#ending !== undefined)) return;
@@ -111,7 +111,7 @@ export class ReportSender implements Reporter {
       } catch (thrown) {
         const error = errorFromCall(thrown);
         if (!(error instanceof MoldauError)) throw error;
-        if (error.code === 'UNSUPPORTED_VERSION' ? ++oldCount === addresses.size : !error.retriable) throw error;
+        if (error.code === 'UNSUPPORTED_VERSION' ? ++strangerCount === addresses.size : !error.retriable) throw error;
         ports.logger.debug('client.report_unsent', { address, reason: error.message });
       }
     }
@@ -119,8 +119,7 @@ export class ReportSender implements Reporter {
 
   readonly #refused = (error: unknown): void => {
     const reason = String(error);
-    const isOld = error instanceof MoldauError && error.code === 'UNSUPPORTED_VERSION';
-    const isNews = !isOld && reason !== this.#refusal && this.#ending === undefined;
+    const isNews = reason !== this.#refusal && this.#ending === undefined;
     this.#parts.ports.logger[isNews ? 'warn' : 'debug']('client.report_refused', { owner: this.#source.owner, reason });
     this.#refusal = reason;
   };

@@ -74,8 +74,9 @@ export class EndedMembers {
     const members = [{ memberId, instanceId: '', hasEnded: true }];
     const left = await coordinator.ask(ApiService.leaveGroup, { groupId, members }, codeOf, limits);
     const code = errorOf(left.errorCode) ?? errorOf(left.memberErrorCodes[0] ?? NO_ERROR);
-    if (code !== 'UNKNOWN_MEMBER_ID' || groupProtocol !== 'consumer') return code;
-    // Older brokers take that request only for classic members. This one cannot tell them the reason.
+    if (code !== 'UNKNOWN_MEMBER_ID' || groupProtocol !== 'consumer' || this.#source.calls.protocol !== 'kafka')
+      return code;
+    // Apache Kafka may take that request only for classic members. This one cannot tell it the reason.
     const request = ConsumerGroupHeartbeatRequest.create({ groupId, memberId, memberEpoch: LEAVE_EPOCH });
     return errorOf(codeOf(await coordinator.ask(ApiService.consumerGroupHeartbeat, request, codeOf, limits)));
   }
