@@ -47,6 +47,6 @@ export const SCHEDULE_TOPIC = '__schedule.topic';
 
 /**
  * Begins the message of a POLICY_VIOLATION with which a declared queue refuses records. These words must stay: the Kafka
- * protocol, and brokers and clients of 0.2.0, lack the field `queue_full`.
+ * protocol lacks the field `queue_full`.
  */
 export const QUEUE_FULL = 'queue is full: ';

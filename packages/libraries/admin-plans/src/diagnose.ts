@@ -36,7 +36,7 @@ const LAG_KEPT_MS = 15_000;
 const PROBLEMS_MAX = 500;
 const NO_RULES = {
   part: 'queues, transactions, tasks and free space',
-  reason: 'that needs gRPC addresses of current Moldau brokers',
+  reason: 'that needs gRPC addresses of Moldau brokers',
 };
 
 type Problem = ReturnType<typeof problemOf>;

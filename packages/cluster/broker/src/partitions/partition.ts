@@ -455,7 +455,7 @@ export class Partition implements TurnTask {
   /**
    * Truncates the log to this offset. Durable when resolved. A log that is compacted beyond the offset is emptied and
    * copied again: it lacks the values that the records after the offset had replaced. Only unclean elections cut so far,
-   * and only leaders before 0.3 ask for it: later ones ask for a new copy.
+   * and the leader normally asks for a new copy instead.
    */
   async truncateTo(offset: Offset): Promise<void> {
     const log = this.fedLog;

@@ -255,7 +255,7 @@ export interface RpcListenOptions {
 
 export interface RpcConnectOptions {
   readonly purpose: string;
-  /** Returns the node that a call or stream is meant for. It overrides `isLean`. Nodes up to version 0.2.0 ignore it. */
+  /** Returns the node that a call or stream is meant for. It overrides `isLean`. */
   readonly expected?: (() => NodeIdentity) | undefined;
   /**
    * For streams of services for nodes that carry many bytes. Each gets a connection of its own, which copies less. The

@@ -452,15 +452,11 @@ export interface FetchSubscribe {
    * `read_replica`. At most 255 characters.
    */
   readonly rack: string;
-  /**
-   * The broker answers at once, also without records, so that the client knows that its log does not diverge. Brokers
-   * before 0.2 ignore it.
-   */
+  /** The broker answers at once, also without records, so that the client knows that its log does not diverge. */
   readonly confirm: boolean;
   /**
    * While the subscription lasts, the replica begins no compaction that drops tombstones or transaction markers which it
    * has not pushed yet, unless the client has read nothing for ten minutes. For clients that copy the partition.
-   * Brokers before 0.3 ignore it.
    */
   readonly keepsTombstones: boolean;
 }
@@ -943,12 +939,8 @@ export interface ListOffsetsResult {
   readonly timestamp: number;
   readonly leaderEpoch: number;
   readonly currentLeader: CurrentLeader | undefined;
-  /**
-   * With the latest offset: why the records of producers do not reach consumers now, or empty if they do. Brokers
-   * before 0.2 leave it out.
-   */
+  /** With the latest offset: why the records of producers do not reach consumers now, or empty if they do. */
   readonly obstacle: string | undefined;
-  /** Brokers before 0.3 leave it out. */
   readonly purge: Purge | undefined;
 }
 export const ListOffsetsResult: MessageCodec<ListOffsetsResult> = messageCodec<ListOffsetsResult>({
@@ -4309,7 +4301,7 @@ export const ListGroupsResponse: MessageCodec<ListGroupsResponse> = messageCodec
 
 /**
  * The part of a list for which one broker answers. The list is whole if the brokers together cover all partitions of the
- * coordinators' topic. Older brokers leave it out.
+ * coordinators' topic.
  */
 export interface Coverage {
   /** 0 if the topic does not exist yet. */
@@ -5017,7 +5009,7 @@ export interface DescribeProblemsResponse {
   /** The most severe first. */
   readonly problems: readonly ClusterProblem[];
   readonly unchecked: readonly UncheckedPart[];
-  /** One entry for each kind of reader. Empty from an older broker, which checks only nodes and partitions. */
+  /** One entry for each kind of reader. */
   readonly checked: readonly CheckedCount[];
   /** What looks like a problem and is probably none. The first 100. */
   readonly notes: readonly ClusterProblem[];
@@ -6840,7 +6832,7 @@ export interface ListTransactionsResponse {
   readonly coverage: Coverage | undefined;
   /**
    * Whether transactions are left out because the client may not describe them. Only for a request without producer ids
-   * and pattern. Older brokers leave it out.
+   * and pattern.
    */
   readonly hidesSome: boolean | undefined;
 }
@@ -8335,7 +8327,6 @@ export interface FindJobRequest {
   readonly groupId: string;
   readonly topicId: string;
   readonly partitions: readonly number[];
-  /** Brokers up to 0.2 refuse an id that begins with @. */
   readonly id: string;
   /** Asks what has become of the newest ten. */
   readonly withFates: boolean;
@@ -8420,7 +8411,7 @@ export interface FindJobResult {
   readonly currentLeader: CurrentLeader | undefined;
   /** The newest 1,000, newest first. Finished jobs may be among them. */
   readonly jobs: readonly FoundJob[];
-  /** False if they were not asked for, or if the broker runs a version up to 0.2. */
+  /** False if they were not asked for. */
   readonly hasFates: boolean;
 }
 export const FindJobResult: MessageCodec<FindJobResult> = messageCodec<FindJobResult>({
@@ -9316,7 +9307,7 @@ export interface DescribePositionsResponse {
   readonly declarations: KnownDeclarations | undefined;
   /**
    * For each of `compared_leaders`: the offset up to which the log still has that leader's records. It is -1 if this
-   * broker does not lead the partition, or cannot tell yet. Brokers before 0.3.0 send none.
+   * broker does not lead the partition, or cannot tell yet.
    */
   readonly sharedEnds: readonly number[];
 }
@@ -10600,7 +10591,7 @@ export interface ShareSubscribe {
    * the broker offers it first, so that the member can also finish the records of other brokers.
    */
   readonly wantsOffers: boolean;
-  /** Ignored by older brokers, and if the group allows no renewals. */
+  /** Ignored if the group allows no renewals. */
   readonly claimant: ShareClaimant | undefined;
 }
 export const ShareSubscribe: MessageCodec<ShareSubscribe> = messageCodec<ShareSubscribe>({
@@ -10737,7 +10728,7 @@ export interface ShareAcknowledgement {
   readonly delayMs: number;
   /**
    * With RELEASE and REJECT: why the records have failed. If they are given up now, their dead letters get the first 1,000
-   * characters. The leader keeps them in memory only. Older brokers ignore the field.
+   * characters. The leader keeps them in memory only.
    */
   readonly error: string;
   /**
@@ -10864,7 +10855,7 @@ export interface SharePush {
   readonly errorCode: number;
   readonly message: string;
   readonly currentLeader: CurrentLeader | undefined;
-  /** With records: the delivery count from which they must run alone. 0 from older brokers. */
+  /** With records: the delivery count from which they must run alone. */
   readonly deliveryLimit: number;
   /**
    * Only in a push without records. Above 0: the number of an offer. A last attempt waits for this member, which gets no
@@ -10872,7 +10863,7 @@ export interface SharePush {
    * offer needs credit and a limit for one record.
    */
   readonly offer: number | undefined;
-  /** With records: the broker knows is_handed_back. False from older brokers. */
+  /** With records: true, which allows is_handed_back. */
   readonly mayHandBack: boolean;
   /** With records that can be claimed: the leader epoch in which the last of them was appended. */
   readonly claimEpoch: number | undefined;

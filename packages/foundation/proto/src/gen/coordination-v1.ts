@@ -497,7 +497,7 @@ export const LagPartition: MessageCodec<LagPartition> = messageCodec<LagPartitio
 export interface ListHighWatermarksResponse {
   /** In the order of the partitions. -1: this broker does not lead it, or does not know its high watermark yet. */
   readonly offsets: readonly number[];
-  /** The log start offsets, in the same order. -1: unknown. An older broker leaves out this list and the next. */
+  /** The log start offsets, in the same order. -1: unknown. A broker of 0.3.0 leaves out this list and the next. */
   readonly starts: readonly number[];
   /** Retention will soon delete the records below these offsets. -1: the leader's segments show no such records. */
   readonly expiringEnds: readonly number[];
@@ -1888,7 +1888,7 @@ export interface CountShareRecordsRequest {
   readonly totals: ShareTotals | undefined;
   /** Time for which the leader may read records to find their delays. */
   readonly readMs: number;
-  /** Replaces `read_ms` for the series: the leader remembers what it reads. An older leader, which would not, ignores it. */
+  /** Replaces `read_ms` for the series: the leader remembers what it reads. */
   readonly sampleMs: number | undefined;
 }
 export const CountShareRecordsRequest: MessageCodec<CountShareRecordsRequest> = messageCodec<CountShareRecordsRequest>({
@@ -2928,7 +2928,7 @@ export const CoordinationService: {
    * replicated.
    */
   readonly writeTransactionMarkers: UnaryMethod<WriteTransactionMarkersRequest, WriteTransactionMarkersResponse>;
-  /** Tells which broker a connection has reached. Older versions do not have it. */
+  /** Tells which broker a connection has reached. */
   readonly identify: UnaryMethod<IdentifyRequest, IdentifyResponse>;
 } = {
   addPartitionsToTransaction: { kind: 'unary', path: '/moldau.coordination.v1.Coordination/AddPartitionsToTransaction', request: AddPartitionsToTransactionRequest, response: AddPartitionsToTransactionResponse },

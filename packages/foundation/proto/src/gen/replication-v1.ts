@@ -100,7 +100,7 @@ export interface Hello {
   readonly kind: StreamKind;
   /**
    * The broker that the follower means. Another one closes the stream: an outdated DNS response has led the follower to
-   * it. Older versions leave it out and ignore it.
+   * it.
    */
   readonly leaderId: number | undefined;
 }
@@ -168,7 +168,6 @@ export interface Subscribe {
    * lead with an empty log.
    */
   readonly damaged: boolean;
-  /** Versions before 0.3 leave it out and ignore it. */
   readonly lineage: FollowerLineage | undefined;
 }
 export const Subscribe: MessageCodec<Subscribe> = messageCodec<Subscribe>({
@@ -493,7 +492,7 @@ export interface Accepted {
   /** As in Push. */
   readonly cleanableEnd: number | undefined;
   readonly keepFrom: number | undefined;
-  /** A new copy is whole at this offset. Versions before 0.3 leave it out. */
+  /** A new copy is whole at this offset. */
   readonly logEnd: number | undefined;
 }
 export const Accepted: MessageCodec<Accepted> = messageCodec<Accepted>({
@@ -778,7 +777,7 @@ export interface Push {
   readonly keepFrom: number | undefined;
   /** Only with records from a part of the log that compaction has changed. */
   readonly lineage: LeaderLineage | undefined;
-  /** Bounds of the time since the records were first appended, from which retention counts. Older leaders leave them out. */
+  /** Bounds of the time since the records were first appended, from which retention counts. Leaders of 0.3.0 leave them out. */
   readonly ageMsMin: number;
   readonly ageMsMax: number;
 }

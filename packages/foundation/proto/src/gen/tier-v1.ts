@@ -1956,7 +1956,7 @@ export interface TierManifest {
   readonly truncation: TierTruncation | undefined;
   /** The offsets that the truncation of this partition has given up because of damage. */
   readonly lostAtTruncation: TierRange | undefined;
-  /** Lets a lookup by time skip the evicted records without the bucket. Older versions drop it, and the next round adds it. */
+  /** Lets a lookup by time skip the evicted records without the bucket. If it is absent, the next round adds it. */
   readonly evictedTimes: TierTimes | undefined;
   /** For how long the partition had had leaders at its last upload, by their monotonic clocks. From level 18 on. */
   readonly ledMs: number;
@@ -2285,7 +2285,7 @@ export interface PointStepResponse {
   readonly unmarkedTopics: readonly string[];
   /** After a lenient release: the producers whose commits this broker has held. */
   readonly heldProducerIds: readonly number[];
-  /** Confirms `held_producers`, which older brokers ignore. */
+  /** Confirms `held_producers`. A storage coordinator of 0.3.0 needs that. */
   readonly hasCheckedProducers: boolean;
 }
 export const PointStepResponse: MessageCodec<PointStepResponse> = messageCodec<PointStepResponse>({

@@ -68,7 +68,7 @@ export class Publisher {
         if (stored.length > 0) yield* this.#commit({ sent: [], listed: stored });
         for (const event of round) {
           const error = refusal.errors.get(event);
-          // A client of 0.2.0 leaves no room for the header.
+          // A row that a client of 0.2.0 has stored leaves no room for the header.
           const smaller = error?.code === 'MESSAGE_TOO_LARGE' ? withoutOutboxId(event) : undefined;
           if (smaller !== undefined) events[events.indexOf(event)] = smaller;
           else if (error !== undefined) outcomes.set(event.id, refusalOf(event, error));

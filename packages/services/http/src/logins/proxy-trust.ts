@@ -64,10 +64,7 @@ export class ProxyTrust {
       if (!(error instanceof MoldauError) || error.code === 'ABORTED') throw error;
       if (error.code === 'SECURITY_DISABLED' || error.code === 'UNSUPPORTED_VERSION') return;
     }
-    this.#warn(
-      'this server',
-      'if you have such ACLs, use the gRPC address of Moldau 0.3 or later, with trusted.proxies',
-    );
+    this.#warn('this server', 'if you have such ACLs, use the gRPC address of a Moldau cluster, with trusted.proxies');
   }
 
   #warn(proxy: string, advice: string): void {

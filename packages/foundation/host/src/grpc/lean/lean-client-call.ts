@@ -1,5 +1,5 @@
 /**
- * The caller's side of a stream on a lean connection of its own. If the server turns out to be an older node, a proxy, or
+ * The caller's side of a stream on a lean connection of its own. If the server turns out to be a proxy, or
  * one that does not know the caller as a node, the call goes through grpc-js instead.
  *
  * States: dialling -> lean | through grpc-js | failed.

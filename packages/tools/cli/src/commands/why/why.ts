@@ -142,7 +142,7 @@ async function checkKnown(context: Context, admin: Admin, { kind, name }: Proble
 function unlessUnavailable(context: Context): (error: unknown) => undefined {
   return (error) => {
     if (!(error instanceof MoldauError && error.code === 'UNSUPPORTED_VERSION')) throw error;
-    context.note('the timeline is not available: it needs gRPC addresses of current Moldau brokers');
+    context.note('the timeline is not available: it needs gRPC addresses of Moldau brokers');
   };
 }
 
