@@ -47,7 +47,7 @@ WARNING: Tokens of other applications have the audience {{ . }} too. Give the cl
 {{- end }}
 {{- end }}
 {{- if and (get $all "sasl.oauthbearer.expected.issuer" | toString | hasSuffix "accounts.google.com") (not (regexMatch "(^|,)(hd|sub|email)=" $required)) }}
-WARNING: Strangers with a Google account can log in. Require your domain in the claim hd: see docs/guide/sso-google.md.
+WARNING: Strangers with a Google account can log in. Require your domain in the claim hd: see docs/guide/sso-providers.md#google.
 {{- end }}
 {{- if or (has $user (list "preferred_username" "name" "upn")) (and (eq $user "email") (not (has "email_verified=true" (splitList "," $required)))) }}
 WARNING: Users are named by the claim {{ $user }}, which they may be able to choose: see docs/guide/single-sign-on.md.

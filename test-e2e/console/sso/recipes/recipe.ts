@@ -1,13 +1,18 @@
 import { readFileSync } from 'node:fs';
 
-/** The code blocks of a guide to single sign-on. */
+const PAGE = new URL('../../../../docs/guide/sso-providers.md', import.meta.url);
+
+/** The code blocks of one provider's section in the guide to single sign-on. */
 export class Recipe {
-  readonly #page: string;
+  readonly #section: string;
 
   /** @param replacements the test's own texts for those of the page, such as addresses */
-  constructor(name: string, replacements: Readonly<Record<string, string>> = {}) {
-    const page = readFileSync(new URL(`../../../../docs/guide/${name}.md`, import.meta.url), 'utf8');
-    this.#page = Object.entries(replacements).reduce((text, [old, own]) => text.replaceAll(old, own), page);
+  constructor(provider: string, replacements: Readonly<Record<string, string>> = {}) {
+    const section = readFileSync(PAGE, 'utf8')
+      .split(/^## /m)
+      .find((text) => text.startsWith(`${provider}\n`));
+    if (section === undefined) throw new Error(`the page has no section "${provider}"`);
+    this.#section = Object.entries(replacements).reduce((text, [old, own]) => text.replaceAll(old, own), section);
   }
 
   /** The settings of the brokers, each as `name=value`. */
@@ -23,8 +28,8 @@ export class Recipe {
   }
 
   block(language: string, start = ''): string {
-    const text = new RegExp(`\`{3}${language}\\s+(${start}[^\`]+)`).exec(this.#page)?.[1];
-    if (text === undefined) throw new Error(`the page has no block of ${language} that starts with "${start}"`);
+    const text = new RegExp(`\`{3}${language}\\s+(${start}[^\`]+)`).exec(this.#section)?.[1];
+    if (text === undefined) throw new Error(`the section has no block of ${language} that starts with "${start}"`);
     return text.trim();
   }
 }

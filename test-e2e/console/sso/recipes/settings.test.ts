@@ -4,7 +4,7 @@ import { verifierOptions } from '../../../../packages/cluster/server/src/oauth-s
 import { oauthWarnings } from '../../../../packages/cluster/server/src/oauth-warnings.ts';
 import { Recipe } from './recipe.ts';
 
-test.each(['sso-keycloak', 'sso-entra', 'sso-google'])('recipe: the settings of %s cause no warning', (page) => {
-  const sets = [...new Recipe(page).settings, 'authorizer.class.name=StandardAuthorizer'];
+test.each(['Keycloak', 'Microsoft Entra ID', 'Google'])('recipe: the settings of %s cause no warning', (provider) => {
+  const sets = [...new Recipe(provider).settings, 'authorizer.class.name=StandardAuthorizer'];
   expect(oauthWarnings(verifierOptions(readSettings({ env: {}, sets }).settings, 'GRPC'))).toEqual([]);
 });

@@ -9,7 +9,7 @@ export interface Section {
   readonly program?: string;
   /** The options of `page` that it gets, unless a run has its own. Default: `data`. */
   readonly takes?: readonly ('data' | 'chromium')[];
-  /** Rows, columns and notes that only help to judge the method. */
+  /** Rows, columns and notes that the page leaves out. The command still prints them. */
   readonly omit?: RegExp;
   /** The page's words for names in the table. */
   readonly words?: Readonly<Record<string, string>>;
@@ -30,24 +30,32 @@ export const SECTIONS: readonly Section[] = [
       '': `--against kafka --flushed --kafka-flushed --rows warm,throughput-lz4,throughput-zstd,history-1 ${WARM}`,
     },
     ...BESIDE_KAFKA,
+    omit: /floor|^goal$|^processor.*(latency|lz4|zstd)/,
   },
   { name: 'start', runs: { '': '--against kafka --flushed --rows start' }, ...BESIDE_KAFKA },
   {
     name: 'tail',
     runs: { Moldau: 'tail . --rounds 3 --seconds 30' },
     quick: '--rounds 1 --seconds 10',
-    omit: /^space freed/,
+    omit: /^space freed|slowest second/,
   },
-  { name: 'tls', runs: { '': `--against kafka --flushed --tls --rows throughput,history-1 ${WARM}` }, ...BESIDE_KAFKA },
+  {
+    name: 'tls',
+    runs: { '': `--against kafka --flushed --tls --rows throughput,history-1 ${WARM}` },
+    ...BESIDE_KAFKA,
+    omit: /floor|^goal$|^memory/,
+  },
   {
     name: 'shards',
     runs: { 'on disk': SHARDS, 'in memory': `${SHARDS} --data /dev/shm` },
     quick: '--rounds 1 --seconds 1 --warm-up 1',
+    omit: /^cores that/,
   },
   {
     name: 'partitions',
     runs: { '10,000 partitions': 'partitions --partitions 10000 --seconds 20' },
     quick: '--partitions 100 --seconds 1',
+    omit: /^(another record|at rest: the busiest|kill -9 of)|records\/s.*all nodes/,
   },
   {
     name: 'small-requests',
@@ -59,7 +67,7 @@ export const SECTIONS: readonly Section[] = [
     name: 'storage',
     runs: { '': 'storage --seconds 4 --runs 3 --warm-up 40' },
     quick: '--megabytes 50 --seconds 1 --runs 1 --warm-up 0',
-    omit: /^separate cores|Java's compiler/,
+    omit: /^separate cores|Java's compiler|time of SeaweedFS|: downloads|^of that|until the rest/,
   },
   {
     name: 'bucket',
@@ -71,7 +79,7 @@ export const SECTIONS: readonly Section[] = [
     },
     quick: '',
     takes: [],
-    omit: /^a change of day.*: (?!price)/,
+    omit: /^a change of day|^an hour: (lists|deletes|price)/,
   },
   {
     name: 'restore',
@@ -86,6 +94,7 @@ export const SECTIONS: readonly Section[] = [
     name: 'faults',
     runs: { '': 'faults --runs 3 --seconds 45' },
     quick: '--only broker-killed --seconds 3',
+    omit: /probe$/,
     words: {
       'moldau, ': 'Moldau: ',
       'kafka, ': 'Kafka: ',
@@ -107,17 +116,19 @@ export const SECTIONS: readonly Section[] = [
     name: 'jobs',
     runs: { '': 'jobs --rounds 3 --seconds 2' },
     quick: '--scenario plain --brokers 1 --rounds 1 --seconds 1',
+    omit: /^(delayed|ordered): p\d/,
   },
   {
     name: 'single-jobs',
     runs: { '': 'jobs --concurrency 1 --scenario plain --brokers 1 --rounds 3 --seconds 1' },
     quick: '--rounds 1',
+    omit: /: p\d/,
   },
   {
     name: 'clients',
     runs: { '': 'clients --rounds 3 --seconds 3' },
     quick: '--rounds 1 --seconds 1',
-    omit: /^ratio/,
+    omit: /^ratio|^acknowledged|^consumed.*CPU/,
     words: { moldau: '`@moldau/client`', 'CPU us/record': 'processor µs for each record' },
   },
   {
@@ -130,6 +141,6 @@ export const SECTIONS: readonly Section[] = [
     runs: { '': 'search --records 5000000' },
     quick: '--records 20000',
     takes: ['data', 'chromium'],
-    omit: /events|^seconds/,
+    omit: /events|^seconds|browser|meanwhile|slowest/,
   },
 ];
