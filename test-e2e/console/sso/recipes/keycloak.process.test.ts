@@ -37,7 +37,7 @@ test('recipe: the groups of a real Keycloak decide who enters and what they see'
 }, async (context) => {
   needsSystem(context, 'POSIX', 'a shell script starts Keycloak');
   const { origin, admin, token } = await startKeycloak(context.signal);
-  const recipe = new Recipe('Keycloak', {
+  const recipe = new Recipe('sso-providers#Keycloak', {
     'https://login.example.com': origin,
     'https://console.example.com/': PUBLIC.href,
   });

@@ -39,7 +39,9 @@ test('recipe: Entra ID names users by oid, makes teams of app roles, and its mis
       return { access, idClaims: { sub: 'Qp7-pairwise' }, hasRefresh: scopes.includes('offline_access') };
     },
   });
-  const recipe = new Recipe('Microsoft Entra ID', { 'https://login.microsoftonline.com': provider.origin });
+  const recipe = new Recipe('sso-providers#Microsoft Entra ID', {
+    'https://login.microsoftonline.com': provider.origin,
+  });
   const site = await followRecipe(recipe, 'secret');
 
   const ann = await site.signIn('ann');
@@ -79,7 +81,7 @@ test('recipe: Google admits only verified accounts of the domain, also after a r
     },
   });
   const { origin } = provider;
-  const recipe = new Recipe('Google', {
+  const recipe = new Recipe('sso-providers#Google', {
     'https://accounts.google.com': origin,
     'https://www.googleapis.com': origin,
   });

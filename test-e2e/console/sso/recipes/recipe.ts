@@ -1,17 +1,18 @@
 import { readFileSync } from 'node:fs';
 
-const PAGE = new URL('../../../../docs/guide/sso-providers.md', import.meta.url);
-
-/** The code blocks of one provider's section in the guide to single sign-on. */
+/** The code blocks of a guide to single sign-on, or of one of its sections. */
 export class Recipe {
   readonly #section: string;
 
-  /** @param replacements the test's own texts for those of the page, such as addresses */
-  constructor(provider: string, replacements: Readonly<Record<string, string>> = {}) {
-    const section = readFileSync(PAGE, 'utf8')
-      .split(/^## /m)
-      .find((text) => text.startsWith(`${provider}\n`));
-    if (section === undefined) throw new Error(`the page has no section "${provider}"`);
+  /**
+   * @param place the name of the guide, and after a `#` the heading of the section, if any
+   * @param replacements the test's own texts for those of the page, such as addresses
+   */
+  constructor(place: string, replacements: Readonly<Record<string, string>> = {}) {
+    const [name, heading] = place.split('#');
+    const page = readFileSync(new URL(`../../../../docs/guide/${name}.md`, import.meta.url), 'utf8');
+    const section = heading === undefined ? page : page.split(/^## /m).find((text) => text.startsWith(`${heading}\n`));
+    if (section === undefined) throw new Error(`the guide ${name} has no section "${heading}"`);
     this.#section = Object.entries(replacements).reduce((text, [old, own]) => text.replaceAll(old, own), section);
   }
 

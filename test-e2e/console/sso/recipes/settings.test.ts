@@ -5,6 +5,6 @@ import { oauthWarnings } from '../../../../packages/cluster/server/src/oauth-war
 import { Recipe } from './recipe.ts';
 
 test.each(['Keycloak', 'Microsoft Entra ID', 'Google'])('recipe: the settings of %s cause no warning', (provider) => {
-  const sets = [...new Recipe(provider).settings, 'authorizer.class.name=StandardAuthorizer'];
+  const sets = [...new Recipe(`sso-providers#${provider}`).settings, 'authorizer.class.name=StandardAuthorizer'];
   expect(oauthWarnings(verifierOptions(readSettings({ env: {}, sets }).settings, 'GRPC'))).toEqual([]);
 });
