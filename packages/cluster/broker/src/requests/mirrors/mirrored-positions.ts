@@ -1,4 +1,4 @@
-/** The broker's side of the groups and queues of a mirror (docs/reference/mirrored-groups.md). */
+/** The broker's side of the groups and queues of a mirror (docs/reference/mirrors.md#groups-and-queues). */
 import { checkCount, enforce, type Offset, outcomeNumber, RequestError } from '@moldau/base';
 import { type Coordinators, claimOffsets, coordinatorKey, decodeKeptState, sharedEnd } from '@moldau/coordinators';
 import { closedGroups, isLatePosition, topicById } from '@moldau/metadata';
