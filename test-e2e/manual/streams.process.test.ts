@@ -1,6 +1,9 @@
 import { test } from 'vitest';
 import { PageRun } from './page-run.ts';
 
+/** The programs of streams.md that need no cluster. */
+const DRIVER_PROGRAMS = ['join.ts', 'clicks.test.ts'];
+
 /** Starts the cluster that the page takes for granted, and points the page's programs at it. */
 async function startCluster(page: PageRun): Promise<void> {
   const cluster = page.background('moldau dev up --no-example --no-console --brokers 1 --controllers 1');
@@ -15,6 +18,7 @@ test('streams: the first application adds up the purchases', async () => {
   await page.start('node spending.ts');
   await page.run('produce purchases');
   await page.run('consume spending', { isAnyOrder: true });
+  for (const file of DRIVER_PROGRAMS) page.leaveOut(`node ${file}`, 'it has a test of its own');
   page.assertAllRun();
 });
 
@@ -32,12 +36,8 @@ test('streams: the windows close, and the late sale is kept, as the guide says',
   page.assertAllRun();
 });
 
-test.for([
-  ['streams-joins', 'join.ts'],
-  ['streams-test', 'clicks.test.ts'],
-] as const)('streams: the program of %s prints what the guide shows', async ([name, file]) => {
-  await using page = new PageRun(`docs/guide/${name}.md`);
+test.for(DRIVER_PROGRAMS)('streams: the program %s prints what the guide shows', async (file) => {
+  await using page = new PageRun('docs/guide/streams.md');
   page.save('ts', file, file);
   await page.run(`node ${file}`);
-  page.assertAllRun();
 });

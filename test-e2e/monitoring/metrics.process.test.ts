@@ -122,7 +122,7 @@ test('alert rules: the problem that the node serves fires the alert of its group
 
 test('KEDA: the query of the guide counts the job of a queue without workers, unless the queue is paused', (context) => {
   if (tool.missing !== undefined) return context.skip(tool.missing);
-  const guide = readFileSync(new URL('../../docs/guide/scale-workers.md', import.meta.url), 'utf8');
+  const guide = readFileSync(new URL('../../docs/guide/manage-queues.md', import.meta.url), 'utf8');
   const query = /query: >-\n(.*?)\n +threshold:/s.exec(guide)?.[1] ?? '';
   expect(unserved(query)).toEqual([]);
   const gauges = served().filter(({ name }) => name.startsWith('moldau_queue_'));

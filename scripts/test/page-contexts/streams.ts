@@ -6,7 +6,6 @@ const STREAMS = `${CLIENT}
 
 export const STREAMS_CONTEXTS: Readonly<Record<string, string>> = {
   'guide/streams-operate': STREAMS,
-  'guide/streams-queries': STREAMS,
   'reference/streams': `${STREAMS}
     const orders = topic('orders', string(), json<{ user: string; total: number }>());
     const events = topic('events', string(), json<{ id: string }>());

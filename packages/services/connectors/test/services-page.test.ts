@@ -24,7 +24,8 @@ test('services page: each example is valid, and has only settings that exist', (
   const connectors: Connector[] = [s3Sink, httpSink, webhookSource, mqttSource, redisSource, kafkaSource];
   expect(examples.map((example) => example['connector.class'])).toEqual(connectors.map(({ name }) => name));
   for (const [index, connector] of connectors.entries()) {
-    const known = ['name', 'connector.class', 'topics', 'tasks.max', ...Object.keys(connector.config)];
+    const ofWorker = ['name', 'connector.class', 'topics', 'tasks.max', 'value.converter.schemas.enable'];
+    const known = [...ofWorker, ...Object.keys(connector.config)];
     const example = examples[index] ?? {};
     expect(known).toEqual(expect.arrayContaining(Object.keys(example)));
     expect(checkConfig(connector, example).problems).toEqual({});
@@ -32,15 +33,16 @@ test('services page: each example is valid, and has only settings that exist', (
 });
 
 test.for([
-  ['connect', fileSource],
-  ['connect-sql-sink', sqlSink],
-  ['connect-change-capture', postgresCdcSource],
-  ['connect-sql-source', sqlSource],
-  ['connect-s3', s3Sink],
-  ['connect-webhooks', webhookSource],
-  ['connect-http', httpSink],
-] as const)('guides: a worker accepts the example of %s without a warning', async ([name, connector]) => {
-  const [example = {}] = examplesOf(`guide/${name}`);
+  ['guide/connect', fileSource],
+  ['reference/connect-databases', sqlSink],
+  ['guide/connect-change-capture', postgresCdcSource],
+  ['reference/connect-databases', sqlSource],
+  ['reference/connect-services', s3Sink],
+  ['reference/connect-services', webhookSource],
+  ['reference/connect-services', httpSink],
+] as const)('pages: a worker accepts example %#, in %s, without a warning', async ([page, connector]) => {
+  const example = examplesOf(page).find((each) => each['connector.class'] === connector.name) ?? {};
+  expect(example['connector.class']).toBe(connector.name);
   // A review resolves no secrets.
   const settings = Object.entries(example).map(([key, value]) => [key, value.replace(/^\$\{env:.*/, 'secret')]);
   expect(await reviewSettings([connector], Object.fromEntries(settings))).toEqual({ problems: {}, warnings: {} });
