@@ -14,7 +14,7 @@ import { CommandProcess } from '../support/command.ts';
 import { until } from '../support/until.ts';
 
 /** In this order, because the offsets that each page shows continue those of the one before. */
-const GUIDE = ['guide/http.md', 'reference/gateway.md', 'guide/http-consume.md']
+const GUIDE = ['guide/http.md', 'reference/gateway.md']
   .map((page) => readFileSync(path.join(import.meta.dirname, '../../docs', page), 'utf8'))
   .join('\n');
 const env = { ...process.env, no_proxy: '*', NO_PROXY: '*' };

@@ -5,7 +5,7 @@ export type Section = 'Features' | 'Logins';
 const HEAD = `# Tested Kafka clients
 
 \`npm run interop -- --table\` writes this page from its results. \`–\` means that the client lacks the feature. The column Java is Kafka's own client.
-[Kafka clients](kafka-clients.md) has the pitfalls of single clients.`;
+[Connect a Kafka client](../guide/kafka-clients.md) has examples and pitfalls.`;
 
 const SECTIONS: readonly (readonly [Section, string])[] = [
   ['Features', "Each feature is tried with each client. The same command also tests Kafka's console tools."],

@@ -77,18 +77,16 @@ function guide(name: string, programs: readonly string[], earlier?: PageRun): Pa
   return page;
 }
 
-test('client.md: a group reads the orders, and the next two guides invoice them once and set one aside', async () => {
-  await using page = guide('client', ['produce.ts', 'consume.ts']);
+test('client.md: a group reads the orders, another invoices them once, and the next guide sets one aside', async () => {
+  await using page = guide('client', ['produce.ts', 'consume.ts', 'invoice.ts']);
   await page.run('topic create');
   await page.run('node produce.ts');
   await (await page.start('node consume.ts')).stop();
   await page.run('group describe');
 
-  await using once = guide('transactions', ['invoice.ts'], page);
-  await once.run('topic create');
-  await (await once.start('node invoice.ts')).stop();
-  await once.run('consume invoices');
-  once.assertAllRun();
+  await page.run('topic create invoices');
+  await (await page.start('node invoice.ts')).stop();
+  await page.run('consume invoices');
 
   await using failed = guide('failed-records', ['ship.ts'], page);
   await (await failed.start('node ship.ts')).stop();
@@ -191,6 +189,7 @@ test('typed-topics.md: the first program runs', async () => {
   await using page = guide('typed-topics', ['typed.ts']);
   await page.run('node typed.ts');
   await page.run('consume typed-orders');
+  for (const text of ['node payments.ts', 'produce payments']) page.leaveOut(text, 'this node has no registry');
   page.assertAllRun();
 });
 

@@ -16,8 +16,4 @@ export const CLIENT_CONTEXTS: Readonly<Record<string, string>> = {
   'reference/client': SHOP,
   'reference/jobs': `${SHOP}
     import { defineQueue, defineTopic } from '@moldau/client';`,
-  'reference/testing': `
-    declare const cluster: import('@moldau/testing').Cluster;`,
-  'reference/typed-topics': `${CLIENT}
-    declare const bootstrap: string[];`,
 };

@@ -12,7 +12,7 @@ test('routes page: it lists every route of a worker', () => {
   const served = routes.map(([method, path]) => `${method} ${path}`);
   const page = readFileSync(new URL('../../../../docs/reference/routes.md', import.meta.url), 'utf8');
   const section = page.split('\n## ').find((each) => each.startsWith('Connect\n')) ?? '';
-  const listed = [...section.matchAll(/^\| `([A-Z]+ \S+)` \|/gm)].map(([, route = '']) =>
+  const listed = [...section.matchAll(/(?<=^\|[^|\n]*)`([A-Z]+ \S+)`/gm)].map(([, route = '']) =>
     route.replaceAll(/{(\w+)}/g, ':$1'),
   );
   expect(listed.toSorted()).toEqual(served.toSorted());

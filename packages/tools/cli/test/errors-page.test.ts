@@ -7,9 +7,13 @@ import { EXIT } from '../src/cli-error.ts';
 
 const ROOT = path.join(import.meta.dirname, '../../../..');
 const page = readFileSync(path.join(ROOT, 'docs/reference/errors.md'), 'utf8');
-/** The paragraphs of each entry, by its code. */
-const entries = new Map(
-  [...page.matchAll(/^### (\w+)\n\n(.*?)\n\n(?=#)/gms)].map(([, code = '', text = '']) => [code, text.split('\n\n')]),
+/** An entry begins with its codes, each with its number if it has one. Its first sentence is their meaning. */
+const entries = [...page.matchAll(/^- (`.*?): (.*)$/gm)].flatMap(([, codes = '', text = '']) =>
+  [...codes.matchAll(/`(\w+)`(?: \((-?\d+)\))?/g)].map(([, name = '', number]) => ({
+    name,
+    number: Number(number),
+    sentences: text.split(/(?<=\.) /),
+  })),
 );
 const onlyOfKafka = matches(sectionOf("Codes that only Kafka's brokers send"), /`([A-Z_]+)`/g);
 
@@ -25,14 +29,14 @@ test('errors page: it has the codes of brokers, the client, the command line and
   const ofCommands = matches(commands, /(?:Error\(\s*|\bcode: |\d{3}: \[)'([A-Z_]+)'/g);
   const ofRegistry = Object.keys(REGISTRY_CODES).map((name) => name.replaceAll(/[A-Z]/g, '_$&').toUpperCase());
   const codes = new Set([...Object.keys(ERROR_CODES), ...ofClient, ...ofCommands, ...ofRegistry]);
-  expect([...entries.keys(), ...onlyOfKafka].sort()).toEqual([...codes].sort());
+  expect([...entries.map(({ name }) => name), ...onlyOfKafka].sort()).toEqual([...codes].sort());
 });
 
 test("errors page: each entry has a meaning, with Kafka's number if there is one, and a remedy", () => {
-  expect([...entries].filter(([, paragraphs]) => paragraphs.length < 2)).toEqual([]);
-  const numbered = Object.entries(ERROR_CODES).filter(([name]) => entries.has(name));
-  const numberOf = (name: string): number => Number(/Kafka's\scode\s(-?\d+)/.exec(entries.get(name)?.[0] ?? '')?.[1]);
-  expect(numbered.filter(([name, { code }]) => numberOf(name) !== code)).toEqual([]);
+  expect(entries.filter(({ sentences }) => sentences.length < 2)).toEqual([]);
+  const numbers = new Map(entries.map(({ name, number }) => [name, number]));
+  const numbered = Object.entries(ERROR_CODES).filter(([name]) => numbers.has(name));
+  expect(numbered.filter(([name, { code }]) => numbers.get(name) !== code)).toEqual([]);
 });
 
 test('errors page: no node uses a code that has no entry', () => {
