@@ -225,7 +225,7 @@ monitoring:
   # Labels by which your Prometheus selects monitors and rules.
   labels: {}
 
-# A job applies these after each install and upgrade. It deletes no topic and no user.
+# A job applies these after each install and upgrade. It deletes no topic, but the users and teams that you take off the list.
 provisioning:
   # Settings of the cluster.
   config: {}

@@ -15,7 +15,7 @@ test.for([
   ['docs/guide/kubernetes.md', /\/moldau:(\S+)/],
   ['docs/guide/systemd.md', /moldau-(\S+)\.tgz/],
   ['docs/guide/upgrade.md', /moldau-(\S+)\.tgz/],
-  ['docs/reference/container-image.md', /\/moldau:(\S+)/],
+  ['docs/guide/containers.md', /\/moldau:(\S+)/],
   ['docs/reference/metadata-versions.md', /^\| (\d+\.\d+\.\d+)/m],
 ] as const)('release: %s has the version of package.json at %s', ([file, pattern]) => {
   expect(pattern.exec(read(file))?.[1]).toBe(readManifest().version);

@@ -51,5 +51,5 @@ test('site: the manual builds, with a page for each export and with the generate
   expect(built(root, 'reference/libraries/client/classes/Admin.html')).toContain('id="createtopics"');
   expect(built(root, 'reference/libraries/connectors/index.html')).toContain('postgresCdcSource');
   expect(built(root, 'reference/commands.html')).toContain('id="moldau-topic-create"');
-  expect(built(root, 'reference/metrics.html')).toContain('moldau_queue_waiting_jobs');
+  expect(built(root, 'reference/monitoring.html')).toContain('moldau_queue_waiting_jobs');
 });

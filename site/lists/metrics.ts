@@ -1,7 +1,7 @@
 import { familiesOf, scrapeSampleNode } from '../../test-e2e/monitoring/sample-node.ts';
 import { quoted, table } from './table.ts';
 
-export const METRICS_PAGE = 'docs/reference/metrics.md';
+export const METRICS_PAGE = 'docs/reference/monitoring.md';
 
 /** Returns the table of all metrics. It starts a node, because many metrics exist only after their first use. */
 export async function metricList(): Promise<string> {

@@ -1,4 +1,4 @@
-/** A unit of shards as real processes, with the commands of docs/guide/shards.md and kcat as the client. */
+/** A unit of shards as real processes, with the commands of docs/guide/sizing.md and kcat as the client. */
 import { execFile } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';

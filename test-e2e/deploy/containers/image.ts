@@ -8,7 +8,7 @@ export const IMAGE = 'moldau-test';
 const BASE = 'moldau-test-base';
 const INSTALL_MS_MAX = 300_000;
 
-/** Builds the image as docs/reference/container-image.md does without a registry. */
+/** Builds the image as docs/guide/containers.md does without a registry. */
 export async function buildImage(): Promise<void> {
   const scripts = path.join(ROOT, 'deploy/image');
   await Promise.all([

@@ -1,4 +1,4 @@
-/** Builds images as docs/reference/container-image.md does without a registry, and caches their archives. */
+/** Builds images as docs/guide/containers.md does without a registry, and caches their archives. */
 import { createHash } from 'node:crypto';
 import { globSync, readFileSync, rmSync, statSync } from 'node:fs';
 import path from 'node:path';

@@ -1,6 +1,6 @@
 import type { AffectedTopic, SubjectFilter } from './timeline-types.ts';
 
-/** What can be wrong. docs/reference/monitoring.md explains each. A newer cluster may have further kinds. */
+/** What can be wrong. docs/reference/monitoring.md lists them. A newer cluster may have further kinds. */
 export type ClusterProblemKind =
   | 'no-active-controller'
   | 'recovery-waiting'
