@@ -50,7 +50,7 @@ controllers:
 # Broker N is the pod NAME-broker-N, and has the node id N. The values mean the same as those of controllers.
 brokers:
   replicas: 3
-  # Broker processes in each pod. They share its volume and its resources: docs/guide/shards.md.
+  # Broker processes in each pod. They share its volume and its resources: docs/guide/sizing.md#use-all-cores-of-a-machine.
   shards: 1
   # To lower shards, set this to the new number.
   confirmFewerShards: 0
@@ -84,7 +84,7 @@ sites: []
 # The entry that is this release.
 site: ""
 
-# The process that replaces pods, holds the budgets and empties brokers, and its hook: docs/reference/operator.md.
+# The process that replaces pods, holds the budgets and empties brokers, and its hook: docs/reference/helm-chart.md#the-operator.
 #   nodeSelector, tolerations: default: those of the controllers
 #   resources, priorityClassName
 #   apiEgress: []   # rules that lead to the API server, for networkPolicy.restrictEgress. Default: the ports 443 and 6443 of any address
@@ -164,7 +164,7 @@ external:
   # Allows external access, also to the services below, with "tls.source: none".
   allowOpen: false
 
-# docs/guide/kubernetes-services.md shows how to enable the four services. Each takes these values:
+# docs/guide/kubernetes.md#add-the-console-and-other-services shows how to enable the four services. Each takes these values:
 #   replicas: 2                 # default of the console: 1
 #   args: [--read-only]         # further flags of its command
 #   acls: []                    # further rights of its login, as in provisioning.users
