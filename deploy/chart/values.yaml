@@ -73,13 +73,13 @@ brokers:
 # One cluster from several releases, one in each Kubernetes cluster: docs/guide/kubernetes-sites.md.
 # All have the same list, and only its first entry has provisioning.
 # - name: west                           # also the zone of its brokers
-#   firstId: 100                         # added to the node ids of its brokers and controllers
+#   firstId: 100                         # added to its node ids; it can grow up to the next firstId, or to 999
 #   controllers: 1                       # its controllers.replicas; may be 0
 #   brokers: 2                           # its brokers.replicas; may be 0
 #   shards: 1                            # its brokers.shards; default: 1
 #   host: moldau-{id}.west.example.com   # in place of external.host
 #   grpcPort: 19100                      # in place of external.grpc.port
-#   nodePorts: true                      # if its external.type is NodePort
+#   nodePorts: true                      # if its external.type is NodePort; controller N then has the port grpcPort - 10 + N
 sites: []
 # The entry that is this release.
 site: ""
