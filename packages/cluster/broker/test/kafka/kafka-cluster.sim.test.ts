@@ -138,6 +138,7 @@ describe('DescribeQuorum', () => {
       epoch: 3,
       commitOffset: 41,
       history: undefined,
+      isConverted: true,
       voters: [voter],
       observers: [observer],
       nodeId: 11,

@@ -184,6 +184,7 @@ export const CLUSTER_CALLS: readonly KafkaCall[] = [
       commitOffset: quorum.highWatermark - 1,
       voters: quorum.currentVoters.map(memberOf),
       history: undefined,
+      isConverted: false,
       observers: quorum.observers.map(memberOf),
       nodeId: -1,
     };
