@@ -23,6 +23,10 @@ describe.each([
   ): Promise<void> {
     const cluster = new GroupWorld(1);
     await cluster.open(3);
+    // A worker over the Kafka protocol needs a topic without retention.
+    await cluster.asAdmin((client) =>
+      client.admin().alterConfigs([{ type: 'topic', name: 't', setting: 'retention.ms', value: '-1' }]),
+    );
     cluster.world.network.misresolve(HOST, { address: 'forward:1', leadsTo: addressOf(0) });
     const warnings: string[] = [];
     const ignore = (): void => undefined;
