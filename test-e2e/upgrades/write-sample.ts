@@ -20,8 +20,9 @@ const { commit, level } = present(
   RELEASES.find((release) => release.commit === process.argv[2]),
   'a commit in RELEASES',
 );
-const { folder: checkout, missing } = await installOld(commit);
-if (missing !== undefined) throw new Error(missing);
+const installed = await installOld(commit);
+if (installed.missing !== undefined) throw new Error(installed.missing);
+const checkout = installed.folder;
 
 const nodes = new LoneNodes();
 const { root } = nodes;

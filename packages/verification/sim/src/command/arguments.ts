@@ -1,4 +1,3 @@
-// biome-ignore lint/style/noRestrictedImports: the command line is read by its entry alone
 import { parseArgs } from 'node:util';
 import { parseSlice, type Slice } from '@moldau/sim-host/test-choice';
 import { MIX_ITEMS, type Mix } from '../mixed/mix.ts';

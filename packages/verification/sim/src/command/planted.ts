@@ -1,6 +1,5 @@
 // biome-ignore lint/style/noRestrictedImports: the table is a file of the repository
 import { readFileSync, writeFileSync } from 'node:fs';
-// biome-ignore lint/style/noRestrictedImports: as above
 import path from 'node:path';
 import { sliced } from '@moldau/sim-host/test-choice';
 import { catches, PLANTED_CASES, type PlantedCase } from '../planted/table.ts';

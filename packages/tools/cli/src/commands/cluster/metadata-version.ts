@@ -6,7 +6,10 @@ import type { JsonError } from '../../output/json.ts';
 
 /** What each level that a cluster can be raised to enables. docs/reference/metadata-versions.md has the details. */
 export const LEVELS: ReadonlyMap<number, string> = new Map([
-  [19, 'encrypted passwords of connectors, and users and teams that belong to a cluster file; first upgrade Connect workers'],
+  [
+    19,
+    'encrypted passwords of connectors, and users and teams that belong to a cluster file; first upgrade Connect workers',
+  ],
 ]);
 
 /** Each row repeats the level in force, because `-o jsonl` prints only rows. */
