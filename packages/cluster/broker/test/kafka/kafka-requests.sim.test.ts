@@ -131,7 +131,7 @@ const STORED_KEYS: readonly number[] = [48, 49, 50, 51];
 const ACL_KEYS: readonly number[] = [29, 30, 31];
 /** Tested in logins.sim.test.ts and delegation-tokens.sim.test.ts. */
 const LOGIN_KEYS = [17, 36, 38, 39, 40, 41];
-/** Every version is tested in kafka-topics.sim.test.ts, delete-records.sim.test.ts, kafka-tools.sim.test.ts and kafka-cluster.sim.test.ts. */
+/** Every version is tested in kafka-topics.sim.test.ts, delete-records.slow.test.ts, kafka-tools.sim.test.ts and kafka-cluster.sim.test.ts. */
 const ADMIN_KEYS: readonly number[] = [19, 20, 21, 34, 35, 37, 43, 55, 57, 64, 80, 81];
 /** Every version is tested in group-handlers.sim.test.ts. */
 const GROUP_KEYS: readonly number[] = [8, 9, 10, 11, 12, 13, 14, 15, 16, 28, 42, 47, 68, 69, 76, 77];
