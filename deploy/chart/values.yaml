@@ -54,7 +54,7 @@ brokers:
   shards: 1
   # To lower shards, set this to the new number.
   confirmFewerShards: 0
-  # Only for an upgrade from a chart without the operator: says that you have emptied the brokers beyond this number.
+  # Has no effect: the operator empties brokers itself. Releases upgraded with --reuse-values still have this key.
   confirmScaleIn: 0
   updatePartition: 0
   storage:
