@@ -1,7 +1,7 @@
 /** Checks of Markdown pages against the checkout. */
 import path from 'node:path';
 
-/** A longer guide has more than one task, or cases that belong in the reference. */
+/** A longer guide has more than one task, or options that belong in the reference. */
 const GUIDE_WORDS_MAX = 1_200;
 const UPGRADE_GUIDE = 'docs/guide/upgrade.md';
 /** The home page of the manual. The site derives its sidebar from it. */
@@ -63,7 +63,7 @@ function checkGuide(file: string, text: string): string[] {
   // As `wc -w` counts.
   const words = text.match(/\S+/g)?.length ?? 0;
   if (words > GUIDE_WORDS_MAX) {
-    errors.push(`has ${words} words, the limit is ${GUIDE_WORDS_MAX}: split it, or move rare cases to docs/reference`);
+    errors.push(`has ${words} words, the limit is ${GUIDE_WORDS_MAX}: split it, or move options to docs/reference`);
   }
   const [level] = LEVEL.exec(text) ?? [];
   if (level !== undefined && file !== UPGRADE_GUIDE) {
