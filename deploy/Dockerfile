@@ -31,7 +31,7 @@ RUN cd /image/opt/moldau && node --input-type=module --eval "import 'level'; imp
 FROM ${BASE}
 LABEL org.opencontainers.image.title="Moldau" \
       org.opencontainers.image.description="An event-streaming platform of Apache Kafka's kind" \
-      org.opencontainers.image.version="0.3.0" \
+      org.opencontainers.image.version="0.4.0" \
       org.opencontainers.image.licenses="Apache-2.0"
 # A new volume gets the owner of the directory that it covers. Group 0 is for OpenShift, which chooses the user itself.
 RUN echo 'moldau:x:10001:10001::/var/lib/moldau:/bin/sh' >>/etc/passwd \

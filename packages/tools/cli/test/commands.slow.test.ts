@@ -410,12 +410,12 @@ describe('usage', () => {
   });
 
   test.each(['--version', '-V'])('version: %s', async (flag) => {
-    expect(await withTopics().run([flag])).toEqual({ code: 0, out: '0.3.0\n', err: '' });
+    expect(await withTopics().run([flag])).toEqual({ code: 0, out: '0.4.0\n', err: '' });
   });
 
   test('version: as JSON', async () => {
     expect(jsonOf((await withTopics().run(['version', '-o', 'json'])).out).items[0]).toEqual({
-      moldau: '0.3.0',
+      moldau: '0.4.0',
       node: process.versions.node,
       commit: expect.stringMatching(/^([0-9a-f]{12}(-dirty)?|unknown)$/),
       metadataVersionMax: METADATA_VERSION_DEFAULT,
