@@ -18,7 +18,7 @@ import type { InFlightBatch } from './in-flight-batches.ts';
 
 /** Settles the promise of one record. Undefined for a record from `enqueue`, unless it is traced. */
 export type RecordSettlement =
-  | (Pick<PromiseWithResolvers<RecordMetadata>, 'resolve' | 'reject'> & { readonly isEnqueued?: boolean })
+  | { resolve(metadata: RecordMetadata): void; reject(error: unknown): void; readonly isEnqueued?: boolean }
   | undefined;
 
 /** Whether the record is from `enqueue`, so that the caller does not get its outcome. */
