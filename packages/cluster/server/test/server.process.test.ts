@@ -273,7 +273,7 @@ describe('combined node', () => {
     await node.exited;
     // No version has a higher level yet, so the sources play an older one.
     const features = new URL('../../metadata/src/features.ts', import.meta.url);
-    const lower = `(await import("${features}")).SUPPORTED_FEATURES[0].maxLevel--`;
+    const lower = `const all = await import("${features}"); all.SUPPORTED_FEATURES[0].maxLevel--; all.READABLE_FEATURES[0].maxLevel--`;
     onTestFinished(() => void vi.unstubAllEnvs());
     vi.stubEnv('TEST_NODE_FILE', undefined);
     vi.stubEnv('NODE_OPTIONS', `--import=data:text/javascript,${encodeURIComponent(lower)}`);
