@@ -112,7 +112,7 @@ const COMPACTION: readonly ConfigDefinition[] = [
     type: long(0),
     defaultValue: '86400000',
     scopes: TOPIC_AND_CLUSTER,
-    doc: 'How many ms a compacted topic keeps the record that deletes a key, from the first compaction after it on. A consumer that reads from the start must reach the end within this time to see all deletions. A replica that was away for longer may keep deleted keys.',
+    doc: 'How many ms a compacted topic keeps the record that deletes a key, from the first compaction after it on. A consumer that reads from the start must reach the end within this time to see all deletions.',
   },
 ];
 
@@ -151,7 +151,7 @@ const SAFETY: readonly ConfigDefinition[] = [
     scopes: TOPIC_AND_CLUSTER,
     fixed:
       'Moldau does not automatically elect a replica that is behind. If you accept the loss, request the election by name: ElectLeaders with unclean=true.',
-    doc: 'Always false: an unclean election must be requested for a named partition.',
+    doc: 'Always false: an unclean election must be requested, with moldau leader elect --unclean.',
   },
 ];
 
