@@ -47,6 +47,7 @@ describe('manifests', () => {
     'a topic that is %s leaves no manifest and no object',
     async (change) => {
       const world = await CoordinatorWorld.opened({ replicas: [1] });
+      await world.configure({ 'undelete.retention.ms': '0' });
       const key = world.key();
       await world.upload(10);
       const late = await world.prepare(20);

@@ -218,7 +218,8 @@ test('damage: lost objects are reported with their offsets, and DeleteRecords le
   await world.moveLeader(2);
   await world.write(numbered(5));
   expect(await world.read()).toEqual(['damage']);
-  const cause = expect.stringMatching(/offsets 0 to 9 .* the object \S+ is missing/);
+  // The manifest itself has the small root, so the first extent is named.
+  const cause = expect.stringMatching(/offsets 0 to 4 .* the object \S+ is missing/);
   expect(await world.problems()).toMatchObject([{ kind: 'storage-damaged', cause }]);
   await world.deleteBelow(10);
   await world.evicted();

@@ -67,7 +67,8 @@ describe('forks', () => {
     const before = new Set(world.objects);
     await world.fork({ timeMs });
     await world.turnTo('f');
-    expect(world.objects.filter((key) => !before.has(key))).toHaveLength(1);
+    // The new root, and its second copy.
+    expect(world.objects.filter((key) => !before.has(key))).toHaveLength(2);
     await world.write(['f=1']);
     await world.fork({ source: 'f', name: 'g' });
     await world.delete('t', 'f');
@@ -245,6 +246,9 @@ describe('forks', () => {
       [{ configs: { 'remote.storage.enable': 'false' } }, 'cannot be created with'],
     ] as const)
       await expect(world.fork(spec)).rejects.toThrow(message);
+    // The manifest itself has the root of a smaller tree.
+    await world.write(numbered(200));
+    await world.uploaded();
     for (const key of world.objects) world.bucket.objects.delete(key);
     await expect(world.fork()).rejects.toThrow('is missing');
     world.bucket.inject({ kind: 'unavailable', keyPart: 'objects' });
