@@ -204,7 +204,7 @@ test('replica compare: a replica that is down is unknown, and so are all by the 
     {},
     createClient,
   );
-  expect(byKafka).toMatchObject({ code: 4, out: expect.stringContaining('a gRPC address') });
+  expect(byKafka).toMatchObject({ code: 4, out: expect.stringContaining('the gRPC address') });
   await cluster.stop(3);
   const unknown = { code: 4, items: [{ result: 'unknown', groups: [[1, 2]], unknown: [{ brokerId: 3 }] }] };
   expect(await answer('compare away')).toMatchObject(unknown);

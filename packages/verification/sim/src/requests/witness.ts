@@ -12,7 +12,9 @@ export const WITNESS_PREFIX = 'witness-';
 export async function serveWitness(client: Client, name: string, brokers: number): Promise<void> {
   const topic = `${WITNESS_PREFIX}${name}`;
   const admin = client.admin();
-  await admin.createTopics([{ name: topic, partitions: 1, replicationFactor: brokers }]);
+  // A worker over the Kafka protocol needs a topic without retention.
+  const configs = { 'retention.ms': '-1', 'retention.bytes': '-1' };
+  await admin.createTopics([{ name: topic, partitions: 1, replicationFactor: brokers, configs }]);
   await client.producer({ value: string() }).send(topic, { value: 'first' });
 
   const producer = client.producer({ transactionalId: topic, value: string() });
