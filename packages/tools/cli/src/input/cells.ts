@@ -23,12 +23,20 @@ export class CellReader {
    * So further line ends follow. They are empty lines after a row, and are taken out of a quoted cell again.
    */
   readonly #lineEnd: string;
+  /** Matches each quoted cell of a line with the blanks around it, and a cell that stays open. */
+  readonly #quotedCell: RegExp;
   /** The lines so far of a row that is not complete. */
   #text = '';
 
   /** @param trims whether to remove the blanks around cells */
   constructor(separator: string, trims: boolean) {
     this.#lineEnd = '\n'.repeat(Buffer.byteLength(separator) + 3);
+    const edge = separator.replaceAll(/[\\^$.*+?()[\]{}|]/g, '\\$&');
+    const blanks = separator.includes(' ') ? '' : ' *';
+    this.#quotedCell = RegExp(
+      `(?<=^|${edge})${blanks}("[^"]*(?:""[^"]*)*(?:"(?=${blanks}(?:${edge}|$))|$))${blanks}`,
+      'g',
+    );
     this.#parser = new Parser({
       delimiter: separator,
       record_delimiter: '\n',
@@ -47,8 +55,10 @@ export class CellReader {
   }
 
   /** Returns the cells of the row that ends with this line; undefined if the row goes on. @throws CliError */
-  read(line: string): readonly string[] | undefined {
-    if (!this.isOpen && line.trim() === '') return [];
+  read(given: string): readonly string[] | undefined {
+    if (!this.isOpen && given.trim() === '') return [];
+    // Blanks around a quoted cell are never data. The parser drops them only together with those of other cells.
+    const line = !this.isOpen && / "|" /.test(given) ? given.replace(this.#quotedCell, '$1') : given;
     this.#text += `${line}\n`;
     if (this.#text.length > LINE_BYTES_MAX + 1)
       throw usageError(`a row has more than ${LINE_BYTES_MAX} characters`, 'look for a quote that is not closed');

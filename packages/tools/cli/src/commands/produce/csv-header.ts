@@ -53,7 +53,7 @@ export function findHeader(lines: readonly string[], given: string | undefined):
     const separator = fixed ?? separatorIn(row.line) ?? ',';
     if (!isHeader(row, rows[at + 1], separator)) continue;
     checkCertain(row, rows.slice(at + 1, at + 3), separator);
-    if (isTitle(rows.slice(0, at), row, separator)) return { index: row.index, isEarly: false };
+    if (isTitle(rows.slice(0, at), [row, rows[at + 1]], separator)) return { index: row.index, isEarly: false };
     break;
   }
   // With a separator a comment may be a header, as in `# id,name`. Spreadsheets pad a comment with empty cells.
@@ -76,25 +76,35 @@ function isHeader({ line }: Row, next: Row | undefined, separator: string): bool
 /** A title may have as many cells as the table. It then stands apart from a row of names, below which numbers follow. */
 function checkCertain(first: Row, [second, third]: readonly Row[], separator: string): void {
   if (second === undefined || second.index === first.index + 1 || third?.index !== second.index + 1) return;
-  const hasNumber = ({ line }: Row): boolean => numberAmong(cellsOf(line, separator) ?? []) !== undefined;
-  if (hasNumber(second) || !hasNumber(third)) return;
+  if (hasNumber(second, separator) || !hasNumber(third, separator)) return;
   throw usageError(
     `the header may be line ${first.index + 1} or line ${second.index + 1}`,
     'remove the title, or the empty line below the header',
   );
 }
 
-function isTitle(above: readonly Row[], header: Row, separator: string): boolean {
-  if (numberAmong(cellsOf(header.line, separator) ?? []) !== undefined) return false;
+/** Lines are a title only if they look like none of a table. A wrong guess would lose the header and rows. */
+function isTitle(above: readonly Row[], [header, next]: readonly [Row, Row | undefined], separator: string): boolean {
+  if (hasNumber(header, separator)) return false;
   const texts = above.filter(({ line }) => !isComment(line));
   if (texts.length > TITLE_LINES_MAX) return false;
-  const hasEmptyRow = header.index > (above.at(-1)?.index ?? 0) + 1;
   // Below `name`, the line `Meier, Anna` is more likely a value than a header.
-  const isProse = header.line.includes(`${separator} `);
-  return texts.every(({ line }) => {
-    const cells = cellsOf(line, separator);
-    return cells !== undefined && (hasEmptyRow || (withoutPadding(cells).length === 1 && !isProse));
+  const isProse = ({ line }: Row): boolean => line.includes(`${separator} `);
+  const isApart = header.index > (above.at(-1)?.index ?? 0) + 1;
+  // Below `tags`, the line `red|green` is a header only if numbers follow it.
+  const isAboveNumbers = next !== undefined && hasNumber(next, separator);
+  return texts.every((row) => {
+    const cells = cellsOf(row.line, separator);
+    if (cells === undefined) return false;
+    const [first = '', second] = withoutPadding(cells);
+    if (second === undefined) return isApart || (!isProse(header) && (isAboveNumbers || first.includes(' ')));
+    const isLabel = first.endsWith(':') && !second.endsWith(':');
+    return isApart && (isLabel || (isProse(row) && !isProse(header)));
   });
+}
+
+function hasNumber({ line }: Row, separator: string): boolean {
+  return numberAmong(cellsOf(line, separator) ?? line.split(separator)) !== undefined;
 }
 
 function isComment(line: string): boolean {

@@ -33,6 +33,11 @@ interface Common {
 
 type Note = (text: string) => void;
 
+const MARKS = [
+  ['efbbbf', 'utf-8'],
+  ['fffe', 'utf-16le'],
+  ['feff', 'utf-16be'],
+] as const;
 const QUOTE = 34;
 const AS_LINES = 'for plain JSON lines leave out --input, or give --input lines';
 
@@ -49,7 +54,7 @@ export function recordMaker(options: RecordOptions, note: Note): RecordMaker {
   const common = { key: key === undefined ? undefined : Buffer.from(key), headers, partition };
   if (input === 'csv') return ofCsv(new CsvRows(options, note), common);
   const recordOf =
-    input === 'jsonl' ? ofJson(common, note) : ofLine(common, keySeparator && unescapeText(keySeparator));
+    input === 'jsonl' ? ofJson(common, note) : unlessMarked(ofLine(common, keySeparator && unescapeText(keySeparator)));
   return { recordOf, isDoubtful: () => false, end: () => undefined };
 }
 
@@ -61,6 +66,19 @@ function ofLine({ key, headers, partition }: Common, separator: string | undefin
     if (line[0] === QUOTE && at > 0 && line.indexOf(QUOTE, 1) > at && /^[,;\t]$/.test(separator))
       throw usageError('the separator is within quotes, and would cut the key', 'for CSV add --input csv');
     return { key: line.subarray(0, at), value: line.subarray(at + Buffer.byteLength(separator)), headers, partition };
+  };
+}
+
+/** A byte order mark would become part of the first record, and UTF-16 would be cut within its characters. */
+function unlessMarked(recordOf: RecordMaker['recordOf']): RecordMaker['recordOf'] {
+  let isFirst = true;
+  return (line) => {
+    const start = isFirst && Buffer.from(line.subarray(0, 3)).toString('hex');
+    isFirst = false;
+    const [, encoding] = (start && MARKS.find(([mark]) => start.startsWith(mark))) || [];
+    if (encoding !== undefined)
+      throw usageError('the input begins with a byte order mark', `give --encoding ${encoding}`);
+    return recordOf(line);
   };
 }
 
