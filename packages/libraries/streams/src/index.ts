@@ -46,6 +46,7 @@ export {
 } from './steps/processor.ts';
 export type { GlobalTable } from './steps/tables.ts';
 export type { SourceOptions } from './steps/topics.ts';
+export type { Partitioner } from './task/partitioner.ts';
 export type { BadRecord, DropReason, StateEntry, StateQuery } from './task/task.ts';
 export { TestDriver, type TestDriverOptions, type TestInput } from './testing/test-driver.ts';
 export type { Duration } from './topology/duration.ts';

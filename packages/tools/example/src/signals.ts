@@ -29,7 +29,8 @@ export function signalsTopology(): Builder {
       }),
     });
   builder
-    .stream(PRICES)
+    // The feed gives each symbol a partition of its own.
+    .stream(PRICES, { partitioner: 'custom' })
     .groupByKey()
     .windowedBy(tumbling('1s'))
     .aggregate({

@@ -40,11 +40,11 @@ export class Builder {
   ): Stream<K | null, V | null>;
   stream<K, V>(
     from: SourceTopic<K, V>,
-    { timestamp, tombstones }: SourceOptions<K, V> & { readonly tombstones?: boolean } = {},
+    { timestamp, partitioner, tombstones }: SourceOptions<K, V> & { readonly tombstones?: boolean } = {},
   ): Stream<K | null, V | null> {
     const flow = readTopic(
       this.#graph,
-      { ...sourceOf(from), needsTombstones: tombstones === true },
+      { ...sourceOf(from), partitioner, needsTombstones: tombstones === true },
       { kind: 'stream', timestamp },
     );
     return new Stream<K | null, V | null>(tombstones ? flow : keepValued(flow, from.name));
@@ -52,9 +52,9 @@ export class Builder {
 
   /** Reads a topic as a table. The default name of its store is that of the topic. */
   table<K, V>(from: SourceTopic<K, V>, options: SourceOptions<K, V> & StoreOptions = {}): Table<K, V> {
-    const { store = from.name, timestamp } = options;
+    const { store = from.name, timestamp, partitioner } = options;
     const rows = byKey(
-      readTopic(this.#graph, { ...sourceOf(from), needsTombstones: true }, { kind: 'table', timestamp }),
+      readTopic(this.#graph, { ...sourceOf(from), partitioner, needsTombstones: true }, { kind: 'table', timestamp }),
       store,
     );
     return new Table<K, V>(latestValues(rows, 'materialize', store), streamOf);

@@ -2,6 +2,7 @@ import type { Codec } from '@moldau/client';
 import { type JoinWindowOptions, joinStreams } from '../joins/stream-stream.ts';
 import { joinStreamGlobal, joinStreamTable } from '../joins/stream-table.ts';
 import { checkSameBuilder, extend, extendWithinStep, type Flow, labelOf, withNulls } from '../steps/flow.ts';
+import { commonPlacement } from '../steps/placement.ts';
 import { type Processor, type ProcessorOptions, processWith } from '../steps/processor.ts';
 import { type GlobalTable, latestValues } from '../steps/tables.ts';
 import { byKey, repartition, writeTopic } from '../steps/topics.ts';
@@ -86,7 +87,7 @@ export class Stream<K, V> {
         next(select(value, key), value, timestamp);
       },
     );
-    return new Stream({ ...flow, value: this.flow.value, isRekeyed: true });
+    return new Stream({ ...flow, value: this.flow.value, placement: undefined });
   }
 
   /** Replaces each record with `[key, value]`. */
@@ -101,7 +102,7 @@ export class Stream<K, V> {
         next(pair[0], pair[1], timestamp);
       },
     );
-    return new Stream({ ...flow, isRekeyed: true });
+    return new Stream({ ...flow, placement: undefined });
   }
 
   /** Replaces each record with any number of `[key, value]`. */
@@ -115,7 +116,7 @@ export class Stream<K, V> {
         for (const pair of map(value, key)) next(pair[0], pair[1], timestamp);
       },
     );
-    return new Stream({ ...flow, isRekeyed: true });
+    return new Stream({ ...flow, placement: undefined });
   }
 
   /** Returns a stream for each predicate, and a last one for the rest. A record goes to the first that matches. */
@@ -150,7 +151,7 @@ export class Stream<K, V> {
       value: left.value ?? right.value,
       origins: [...left.origins, ...right.origins],
       time: leastTime(left.time, right.time),
-      isRekeyed: left.isRekeyed || right.isRekeyed || encodeDifferently(left.key, right.key),
+      placement: encodeDifferently(left.key, right.key) ? undefined : commonPlacement(left.placement, right.placement),
       anchor: [...new Set([left.anchor, right.anchor])].sort().join('-'),
     });
   }
@@ -158,13 +159,13 @@ export class Stream<K, V> {
   /** Names the codecs of keys or values that a function has returned, for the steps that store or repartition them. */
   withCodecs(codecs: { readonly key?: Codec<NonNullable<K>>; readonly value?: Codec<NonNullable<V>> }): Stream<K, V> {
     const { key = this.flow.key, value = this.flow.value } = codecs;
-    const isRekeyed = this.flow.isRekeyed || encodeDifferently(key, this.flow.key);
-    return new Stream<K, V>({ ...this.flow, key, value, isRekeyed });
+    const placement = encodeDifferently(key, this.flow.key) ? undefined : this.flow.placement;
+    return new Stream<K, V>({ ...this.flow, key, value, placement });
   }
 
   /** Sends the records through an internal topic. Aggregations and joins do that themselves after a change of keys. */
   repartition(options: { readonly name?: string; readonly partitions?: number } = {}): Stream<K, V> {
-    return new Stream(repartition(this.flow, options.name ?? this.flow.anchor, options.partitions));
+    return new Stream(repartition(this.flow, options.name ?? this.flow.anchor, { partitions: options.partitions }));
   }
 
   to(topic: SinkTopic<K, V>): void {

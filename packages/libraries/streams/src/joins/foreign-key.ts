@@ -12,13 +12,14 @@ import {
   requireCodec,
   type TableFlow,
 } from '../steps/flow.ts';
+import { partitionerTo, placedLike } from '../steps/placement.ts';
 import { NAME_THE_STORE, storedTable } from '../steps/tables.ts';
 import { internalTopic, keepKeyed, keepValued, readTopic, writeTopic } from '../steps/topics.ts';
 import { NO_BYTES, NUMBER_BYTES, numberAt, pack } from '../stores/layout.ts';
 import { StoreAccess, scan } from '../stores/store-access.ts';
 import { decoderOf, encoderOf, guarded } from '../task/failure.ts';
 import { leastTime } from '../topology/flow-time.ts';
-import type { Topic } from '../topology/topic.ts';
+import type { Encoder, Topic } from '../topology/topic.ts';
 import { TopologyError } from '../topology-error.ts';
 import { guardedJoiners, type Joiners, joinRows, kindOf } from './joiners.ts';
 
@@ -55,8 +56,15 @@ export function joinForeign<K, L, F, R, Out>(
   const [select, joiners] = [guarded(store, selector), guardedJoiners(store, unguarded)];
   const [keys, foreignKeys] = [requireCodec(left.key, 'key', store), requireCodec(right.key, 'key', store)];
   const [encodeKey, encodeForeign] = [encoderOf(store, keys), encoderOf(store, foreignKeys)];
-  const requests = internalTopic(`${store}-subscriptions`, foreignKeys, bytes());
-  const responses = internalTopic(`${store}-responses`, keys, responseCodec(requireCodec(right.value, 'value', store)));
+  const requests = internalTopic(`${store}-subscriptions`, foreignKeys, bytes(), {
+    partitioner: partitionerTo(right, store),
+  });
+  const responses = internalTopic(
+    `${store}-responses`,
+    keys,
+    responseCodec(requireCodec(right.value, 'value', store)),
+    { partitioner: partitionerTo(left, store) },
+  );
   const foreignKeyOf = (row: L | null, key: K): F | null => (row === null ? null : (select(row, key) ?? null));
   const bytesOf = (foreignKey: F | null): Uint8Array | null => (foreignKey === null ? null : encodeForeign(foreignKey));
 
@@ -113,10 +121,14 @@ function answerRequests<K, F, R>(
   const { name } = requests;
   const [encodeForeign, decodeKey] = [encoderOf(name, requests.key), decoderOf(name, keys, 'deserialization')];
   const asked = readComplete(right, requests);
+  const { partitionKey = (key) => key }: Encoder<F> = requests.key;
+  const placed = placedLike(right, (entry) =>
+    partitionKey(entry.subarray(NUMBER_BYTES, NUMBER_BYTES + numberAt(entry, 0))),
+  );
   const outlet = right.graph.add<K, Response<R>>({
     kind: 'respond',
     inputs: [asked.outlet.step, right.outlet.step],
-    stores: [{ name, layout: 'subscriptions', isOrdered: true }],
+    stores: [{ name, layout: 'subscriptions', isOrdered: true, ...placed }],
   });
   asked.outlet.attach((task) => {
     const [next, read, subscribers] = [outlet.open(task), right.lookup(task), new StoreAccess(task, name)];

@@ -2,6 +2,7 @@ import type { Codec } from '@moldau/client';
 import { checkSameBuilder, type Flow } from '../steps/flow.ts';
 import { encodeDifferently } from '../stores/key-samples.ts';
 import { guarded } from '../task/failure.ts';
+import { DEFAULT_PARTITIONER } from '../task/partitioner.ts';
 import { TopologyError } from '../topology-error.ts';
 
 /** The function of the user for each case that has a result: an inner join has only `both`. */
@@ -30,6 +31,12 @@ export function joinRows<L, R, Out>(joiners: Joiners<L, R, Out | null>, left: L 
   return (right === null ? joiners.left?.(left, null) : joiners.both(left, right)) ?? null;
 }
 
+/** Whether two flows have different partitioners. One without a placement gets the default, from its repartition. */
+export function arePlacedDifferently(left: Flow<unknown, unknown>, right: Flow<unknown, unknown>): boolean {
+  const [first, second] = [left, right].map(({ placement }) => placement?.partitioner ?? DEFAULT_PARTITIONER);
+  return first !== second;
+}
+
 /**
  * Returns the codec of the keys of a join: that of a side that stays in its partitions, if there is one.
  *
@@ -37,11 +44,11 @@ export function joinRows<L, R, Out>(joiners: Joiners<L, R, Out | null>, left: L 
  */
 export function commonKey<K>(name: string, left: Flow<K, unknown>, right: Flow<K, unknown>): Codec<K> | undefined {
   checkSameBuilder(left, right);
-  if (!left.isRekeyed && !right.isRekeyed && encodeDifferently(left.key, right.key)) {
+  if (left.placement && right.placement && encodeDifferently(left.key, right.key)) {
     throw new TopologyError(
       `${name} joins ${left.anchor} and ${right.anchor}, whose keys have different codecs: ` +
         'call withCodecs({ key: ... }) on one of the streams with the codec of the other side',
     );
   }
-  return left.isRekeyed ? (right.key ?? left.key) : (left.key ?? right.key);
+  return left.placement === undefined ? (right.key ?? left.key) : (left.key ?? right.key);
 }

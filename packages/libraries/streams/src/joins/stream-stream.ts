@@ -1,18 +1,20 @@
 // Each side keeps its records in a store, and looks up those of the other side. In a left or outer join, a record
 // without a partner also waits in a queue. It leaves the queue when a partner comes, or alone when none can come.
 import { type Flow, isPresent, requireCodec } from '../steps/flow.ts';
-import { keepKeyed, repartition } from '../steps/topics.ts';
+import { placedLike } from '../steps/placement.ts';
+import { keepKeyed, placeKeys } from '../steps/topics.ts';
 import { copyOf, NUMBER_BYTES, narrowCodec, pack } from '../stores/layout.ts';
 import { StoreAccess } from '../stores/store-access.ts';
 import { StoredNumber } from '../stores/stored-number.ts';
 import { TimeQueue } from '../stores/time-queue.ts';
-import { TimeStore } from '../stores/time-store.ts';
+import { placedTimeKey, TimeStore } from '../stores/time-store.ts';
 import { decoderOf, encoderOf } from '../task/failure.ts';
+import { DEFAULT_PARTITIONER } from '../task/partitioner.ts';
 import { perTask, type TaskContext } from '../task/task-context.ts';
 import { StepTime } from '../time/step-time.ts';
 import { type Duration, durationMs } from '../topology/duration.ts';
 import { heldTime, isCarried, leastTime } from '../topology/flow-time.ts';
-import { commonKey, guardedJoiners, type Joiners, kindOf } from './joiners.ts';
+import { arePlacedDifferently, commonKey, guardedJoiners, type Joiners, kindOf } from './joiners.ts';
 
 export interface JoinWindowOptions {
   /** How far apart two records may be; or how much earlier and how much later that of the other stream may be. */
@@ -47,7 +49,12 @@ export function joinStreams<K, L, R, Out>(
   const graceMs = durationMs('grace', grace);
   const spanMs = Math.max(1, beforeMs + afterMs);
   const shape = { segmentMs: spanMs, retentionMs: spanMs + graceMs, keepMs: 0 };
-  const keys = requireCodec(commonKey(name, leftFlow, rightFlow), 'key', name);
+  // Sides that are placed differently meet in the partitions of the default.
+  const movable = <V>(flow: Flow<K | null, V>): Flow<K | null, V> =>
+    arePlacedDifferently(leftFlow, rightFlow) && flow.placement?.partitioner !== DEFAULT_PARTITIONER
+      ? { ...flow, placement: undefined }
+      : flow;
+  const keys = requireCodec(commonKey(name, movable(leftFlow), movable(rightFlow)), 'key', name);
   const [encodeKey, decodeKey] = [encoderOf(name, keys), decoderOf(name, keys, 'state')];
   const joiners = guardedJoiners(name, unguarded);
 
@@ -58,12 +65,12 @@ export function joinStreams<K, L, R, Out>(
     alone?: (value: V) => Out,
   ): Side<K, V, Out> => {
     graph.claim('store', store, "give one of the joins a 'name'");
-    const all: Flow<K | null, V | null> = { ...from, key: keys };
+    const all: Flow<K | null, V | null> = { ...movable(from), key: keys };
     const usable: Flow<K | null, V | null> = alone ? all : keepKeyed(all, name);
     const codec = requireCodec(narrowCodec<V | null, V>(usable.value), 'value', store);
     return {
       name: store,
-      flow: usable.isRekeyed ? repartition(usable, store) : usable,
+      flow: placeKeys(usable, store),
       aheadMs,
       alone,
       encode: encoderOf(store, codec),
@@ -94,6 +101,7 @@ export function joinStreams<K, L, R, Out>(
       layout: `${kind}:${spanMs}`,
       isOrdered: true,
       closesWindows: true,
+      ...placedLike(side.flow, placedTimeKey(keys)),
     })),
     time: isFollowing ? inputTime : undefined,
   });
@@ -159,7 +167,7 @@ export function joinStreams<K, L, R, Out>(
   const time = heldTime(inputTime, (task) =>
     Math.min(...waitingSides.map((side) => side.stateOf(task).waiting.earliestMs)),
   );
-  return { graph, outlet, key: keys, value: undefined, origins, time, isRekeyed: false, anchor: name };
+  return { graph, outlet, key: keys, value: undefined, origins, time, placement: left.flow.placement, anchor: name };
 }
 
 interface Lonely {

@@ -1,10 +1,11 @@
 import { checkSameBuilder, extend, type Flow, isPresent, labelOf, type TableFlow } from '../steps/flow.ts';
+import { checkPlacement, partitionerTo } from '../steps/placement.ts';
 import type { GlobalTable } from '../steps/tables.ts';
 import { keepKeyed, keepValued, repartition } from '../steps/topics.ts';
 import { guarded } from '../task/failure.ts';
 import type { TaskContext } from '../task/task-context.ts';
 import type { Receive } from '../topology/graph.ts';
-import { commonKey, guardedJoiners, type Joiners, kindOf } from './joiners.ts';
+import { arePlacedDifferently, commonKey, guardedJoiners, type Joiners, kindOf } from './joiners.ts';
 
 /** Joins each record with the row that its key has at that moment. */
 export function joinStreamTable<K, L, R, Out>(
@@ -13,10 +14,13 @@ export function joinStreamTable<K, L, R, Out>(
   joiners: Joiners<L, R, Out>,
   name = `${stream.anchor}-${table.anchor}-join`,
 ): Flow<K | null, Out> {
-  const key = commonKey<K | null>(name, stream, table);
+  const placement = arePlacedDifferently(stream, table) ? undefined : stream.placement;
+  const key = commonKey<K | null>(name, { ...stream, placement }, table);
   const valued = keepValued({ ...stream, key }, name);
   const usable: Flow<K | null, L> = joiners.left ? valued : keepKeyed(valued, name);
-  const input = usable.isRekeyed ? repartition(usable, name) : usable;
+  const input = placement
+    ? checkPlacement(usable, name)
+    : repartition(usable, name, { partitioner: partitionerTo(table, name) });
   input.graph.copartition([...input.origins, ...table.origins]);
   const step = { kind: `${kindOf(joiners)}Table`, inputs: [table.outlet.step] };
   const joined = extend<K | null, L, K | null, Out>(input, step, (next, task) => {

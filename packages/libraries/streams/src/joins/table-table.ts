@@ -1,6 +1,8 @@
 import { ABSENT, labelOf, type TableFlow } from '../steps/flow.ts';
+import { REPARTITION_A_TABLE } from '../steps/placement.ts';
 import { leastTime } from '../topology/flow-time.ts';
-import { commonKey, guardedJoiners, type Joiners, joinRows, kindOf } from './joiners.ts';
+import { TopologyError } from '../topology-error.ts';
+import { arePlacedDifferently, commonKey, guardedJoiners, type Joiners, joinRows, kindOf } from './joiners.ts';
 
 /** Joins the rows with the same key. The result has no store: it is computed from both tables. */
 export function joinTables<K, L, R, Out>(
@@ -12,6 +14,11 @@ export function joinTables<K, L, R, Out>(
   const kind = kindOf(unguarded);
   const name = labelOf(left, kind);
   const key = commonKey(name, left, right);
+  if (arePlacedDifferently(left, right)) {
+    throw new TopologyError(
+      `${name} joins ${left.anchor} and ${right.anchor}, which have different partitioners: for each that is not murmur2, ${REPARTITION_A_TABLE}`,
+    );
+  }
   const joiners = guardedJoiners(name, unguarded);
   const origins = [...left.origins, ...right.origins];
   graph.copartition(origins);
@@ -42,7 +49,7 @@ export function joinTables<K, L, R, Out>(
     value: undefined,
     origins,
     time: leastTime(left.time, right.time),
-    isRekeyed: false,
+    placement: left.placement,
     anchor: `${left.anchor}-${right.anchor}-join`,
     closeDelayMs:
       left.closeDelayMs === undefined ? right.closeDelayMs : Math.max(left.closeDelayMs, right.closeDelayMs ?? 0),

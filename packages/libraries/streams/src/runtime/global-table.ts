@@ -86,6 +86,7 @@ export class GlobalTable {
     this.#task = this.subtopology.createTask({
       ...this.#context.plan.codecs,
       partition: 0,
+      partitionCountOf: () => count,
       time: timeHostOf(this.#context, new Map()),
       keepsDropped: false,
       wallClockMs: () => clock.wallMs(),

@@ -1,15 +1,15 @@
 import { getOrCreate, present } from '@moldau/base';
-import {
-  type Consumer,
-  type CopyHistory,
-  type MessageBatch,
-  type OffsetAndMetadata,
-  type PartitionName,
-  type ProducerRecord,
-  partitionOfKey,
+import type {
+  Consumer,
+  CopyHistory,
+  MessageBatch,
+  OffsetAndMetadata,
+  PartitionName,
+  ProducerRecord,
 } from '@moldau/client';
 import type { TaskState } from '../state/task-state.ts';
 import type { ByteStore } from '../task/byte-store.ts';
+import { DEFAULT_PARTITIONER, partitionIn } from '../task/partitioner.ts';
 import type { DroppedRecord, Output, Task } from '../task/task.ts';
 import type { TopicRef } from '../task/topic-ref.ts';
 import type { Subtopology } from '../topology/topology.ts';
@@ -98,6 +98,7 @@ export class RunningTask {
     this.#task = subtopology.createTask({
       ...context.plan.codecs,
       partition,
+      partitionCountOf: (source) => context.plan.topic(context.plan.names.of(source)).partitionCount,
       time: timeHostOf(context, reports),
       keepsDropped: context.settings.droppedTopic !== undefined,
       wallClockMs: () => context.clock.wallMs(),
@@ -310,9 +311,11 @@ export class RunningTask {
     const { plan, counters } = this.#context;
     if (!sink.isInternal) counters.results++;
     const topic = this.#sinks.get(sink) ?? getOrCreate(this.#sinks, sink, () => plan.names.of(sink));
-    const { partitionKey } = output;
-    if (partitionKey === undefined) this.#add(topic, output);
-    else this.#add(topic, { ...output, partition: partitionOfKey(partitionKey, plan.topic(topic).partitionCount) });
+    // The producer itself places a whole key as the default does.
+    const key =
+      output.partitionKey ?? ((sink.partitioner ?? DEFAULT_PARTITIONER) === DEFAULT_PARTITIONER ? null : output.key);
+    if (key === null) this.#add(topic, output);
+    else this.#add(topic, { ...output, partition: partitionIn(sink, key, plan.topic(topic).partitionCount) });
   }
 
   #add(topic: string, record: ProducerRecord): void {

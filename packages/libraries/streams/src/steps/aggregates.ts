@@ -56,7 +56,7 @@ export function aggregateTable<K, V, G, A>(
     };
   });
   const value = changeCodec(requireCodec(table.value, 'value', store));
-  const grouped: Flow<G, Change<V>> = byKey({ ...changes, key: grouping.key, value, isRekeyed: true }, store);
+  const grouped: Flow<G, Change<V>> = byKey({ ...changes, key: grouping.key, value, placement: undefined }, store);
   const step = { ...aggregation, layout: layoutOf('key-value', aggregation) };
   return storedTable(grouped, step, (row, set, key, { removed, added }, timestamp) => {
     const rest = removed === null || row.value === null ? row.value : subtract(row.value, removed, key);

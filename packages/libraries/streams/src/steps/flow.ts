@@ -1,5 +1,6 @@
 import type { Codec } from '@moldau/client';
 import { NO_BYTES, narrowCodec, type Stamped } from '../stores/layout.ts';
+import type { Partitioner } from '../task/partitioner.ts';
 import type { TaskContext } from '../task/task-context.ts';
 import type { TopicRef } from '../task/topic-ref.ts';
 import type { FlowTime } from '../topology/flow-time.ts';
@@ -16,10 +17,17 @@ export interface Flow<K, V> {
   /** The topics whose partitions the records come from. */
   readonly origins: readonly TopicRef[];
   readonly time: FlowTime;
-  /** Whether a record may be in another partition than its key belongs to. */
-  readonly isRekeyed: boolean;
+  /** Unknown if equal keys may be in different partitions, as after a step that returns new keys. */
+  readonly placement: Placement | undefined;
   /** The nearest topic or store before it. Names derive from it, so stateless steps can be added and removed. */
   readonly anchor: string;
+}
+
+/** How the keys of a flow are spread over the partitions. */
+export interface Placement {
+  readonly partitioner: Partitioner;
+  /** Whether the application has placed or checked the records itself. */
+  readonly isChecked: boolean;
 }
 
 /** The updates of a table. A null value deletes its key. */
@@ -52,10 +60,10 @@ export function extendWithinStep<K, V, K2, V2>(
   flow: Flow<K, V>,
   open: (next: Receive<K2, V2>, task: TaskContext) => Receive<K, V>,
 ): Flow<K2, V2> {
-  const { graph, origins, time, isRekeyed, anchor } = flow;
+  const { graph, origins, time, placement, anchor } = flow;
   const outlet = graph.outletOf<K2, V2>(flow.outlet.step);
   flow.outlet.attach((task) => open(outlet.open(task), task));
-  return { graph, outlet, key: undefined, value: undefined, origins, time, isRekeyed, anchor };
+  return { graph, outlet, key: undefined, value: undefined, origins, time, placement, anchor };
 }
 
 /** Turns undefined, which a function of the user may have returned, into null. */

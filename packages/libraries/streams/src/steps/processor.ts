@@ -95,7 +95,7 @@ export function processWith<K, V, K2, V2>(
     openProcessor(processor, { name, specs, task, time: timeOf(task), next }),
   );
   const time = heldTime(flow.time, (task) => timeOf(task).outputMs);
-  return { ...output, time, isRekeyed: flow.isRekeyed || !keepsKeys };
+  return { ...output, time, placement: keepsKeys ? flow.placement : undefined };
 }
 
 function openProcessor<K, V, K2, V2>(

@@ -7,8 +7,9 @@ import { decoderOf, encoderOf } from '../task/failure.ts';
 import { perTask, type TaskContext } from '../task/task-context.ts';
 import { heldTime } from '../topology/flow-time.ts';
 import type { Graph } from '../topology/graph.ts';
-import type { Source } from '../topology/topic.ts';
+import type { Encoder, Source } from '../topology/topic.ts';
 import { ABSENT, extend, type Flow, labelOf, requireCodec, type TableFlow } from './flow.ts';
+import { placedLike } from './placement.ts';
 import { keepKeyed, readTopic } from './topics.ts';
 
 /** Memory of a held update without its value, roughly. */
@@ -36,7 +37,8 @@ export function storedTable<K, In, V>(
   const codecs = { key: requireCodec(flow.key, 'key', store), value };
   const cacheOf = perTask((task) => new ObjectCache(new StoreAccess(task, store), codecs));
   let isOldNeeded = false;
-  const stores = [keyValueSpec(store, codecs, { layout })];
+  const { partitionKey = (bytes) => bytes }: Encoder<K> = codecs.key;
+  const stores = [{ ...keyValueSpec(store, codecs, { layout }), ...placedLike(flow, partitionKey) }];
   const table = extend<K, In, K, V | null>(flow, { kind, stores }, (next, task) => {
     const cache = cacheOf(task);
     return (key, input, timestamp) => {

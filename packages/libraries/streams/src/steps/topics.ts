@@ -3,28 +3,38 @@ import type { Codec, DeclaredTopic, Message } from '@moldau/client';
 import { isValidTimestamp } from '@moldau/records';
 import { narrowCodec } from '../stores/layout.ts';
 import { decoderOf, encoderOf, Failure, guarded } from '../task/failure.ts';
+import { DEFAULT_PARTITIONER, PARTITIONERS, type Partitioner } from '../task/partitioner.ts';
 import type { TaskContext } from '../task/task-context.ts';
 import { Feed, takeFeederTime } from '../time/feed.ts';
 import { timeOfSource } from '../topology/flow-time.ts';
 import type { Graph, OwnOutlet, Receive, SourceReader } from '../topology/graph.ts';
 import { hasSchema, refOf, type SinkTopic, type Source, type Topic, topic } from '../topology/topic.ts';
+import { TopologyError } from '../topology-error.ts';
 import { extend, extendWithinStep, type Flow, isPresent, labelOf, PRESENCE, requireCodec } from './flow.ts';
+import { checkPlacement } from './placement.ts';
 import { sinkEncoder } from './sink-encoder.ts';
 
 export interface SourceOptions<K, V> {
   /** Returns the event time as Unix time in whole ms. Default, and for tombstones: the timestamp of the record. */
   readonly timestamp?: ((value: V, key: K | null, message: Message) => number) | undefined;
+  /** How the producers choose the partition of a key. Default `murmur2`. Steps that rely on it check each key. */
+  readonly partitioner?: Partitioner | undefined;
 }
 
 /** Adds a step that reads a topic. */
 export function readTopic<K, V>(
   graph: Graph,
   from: Source<K, V>,
-  options: SourceOptions<K, V> & { readonly kind: string; readonly isGlobal?: boolean },
+  options: Pick<SourceOptions<K, V>, 'timestamp'> & { readonly kind: string; readonly isGlobal?: boolean },
 ): Flow<K | null, V | null> {
   const advice = from.isInternal ? "give one of them a 'name'" : 'read it once, and use that stream or table twice';
   graph.claim('source', from.name, advice);
   const { kind, isGlobal = false } = options;
+  const { partitioner = DEFAULT_PARTITIONER } = from;
+  if (!Object.hasOwn(PARTITIONERS, partitioner)) {
+    const names = Object.keys(PARTITIONERS).join(', ');
+    throw new TopologyError(`the partitioner of ${from.name} must be one of ${names}, not ${String(partitioner)}`);
+  }
   const extract = options.timestamp && timeExtractor(labelOf({ anchor: from.name }, 'timestamp'), options.timestamp);
   const outlet: OwnOutlet<K | null, V | null> = graph.add({
     kind,
@@ -32,9 +42,9 @@ export function readTopic<K, V>(
     source: { topic: from, isGlobal, open: (task) => sourceReader(task, from, extract, outlet.open(task)) },
   });
   // The bytes of a key with a schema depend on the schema id and on the spelling of the input, and so does its partition.
-  const isRekeyed = hasSchema((from.declared ?? from).key);
+  const placement = hasSchema((from.declared ?? from).key) ? undefined : { partitioner, isChecked: from.isInternal };
   const { key, value, name: anchor } = from;
-  return { graph, outlet, key, value, origins: [from], time: timeOfSource(from), isRekeyed, anchor };
+  return { graph, outlet, key, value, origins: [from], time: timeOfSource(from), placement, anchor };
 }
 
 /** A record without a valid time is dropped. A time of another type is an error instead, or all records would be. */
@@ -153,19 +163,26 @@ export function writeTopic<K, V>(flow: Flow<K, V>, to: SinkTopic<K, V>): void {
   });
 }
 
+type Spread = Pick<Topic<unknown, unknown>, 'partitions' | 'partitioner'>;
+
 /** Returns a topic that the application creates. */
-export function internalTopic<K, V>(name: string, key: Codec<K>, value: Codec<V>, partitions?: number): Topic<K, V> {
-  return { ...topic(name, key, value, { partitions }), isInternal: true };
+export function internalTopic<K, V>(
+  name: string,
+  key: Codec<K>,
+  value: Codec<V>,
+  { partitions, partitioner }: Spread,
+): Topic<K, V> {
+  return { ...topic(name, key, value, { partitions }), isInternal: true, partitioner };
 }
 
 /** Sends the records through the topic `NAME-repartition`, to the partitions of their keys. */
-export function repartition<K, V>(flow: Flow<K, V>, name: string, partitions?: number): Flow<K, V> {
+export function repartition<K, V>(flow: Flow<K, V>, name: string, spread: Spread = {}): Flow<K, V> {
   const { graph, key, value } = flow;
   const through = internalTopic(
     `${name}-repartition`,
     requireCodec(key, 'key', name),
     requireCodec(value, 'value', name),
-    partitions,
+    spread,
   );
   writeTopic(flow, through);
   // The topic has null keys and values only if K and V include null.
@@ -192,8 +209,12 @@ export function keepValued<K, V>(flow: Flow<K, V | null>, step: string): Flow<K,
 
 /** Returns a flow in which each key is in one partition, and no record lacks a key. */
 export function byKey<K, V>(flow: Flow<K | null, V>, name: string): Flow<K, V> {
-  const keyed = keepKeyed(flow, name);
-  if (flow.isRekeyed) return repartition(keyed, name);
-  flow.graph.copartition(flow.origins);
+  const keyed = placeKeys(keepKeyed(flow, name), name);
+  flow.graph.copartition(keyed.origins);
   return keyed;
+}
+
+/** Checks that the keys are where they should be, or sends them there if their placement is unknown. */
+export function placeKeys<K, V>(flow: Flow<K, V>, name: string): Flow<K, V> {
+  return flow.placement === undefined ? repartition(flow, name) : checkPlacement(flow, name);
 }

@@ -1,7 +1,9 @@
 // Key: tag, segment, length of the key, key, time, detail. A segment is a span of time. Within it the entries of a key
 // are together and in the order of time, so a lookup reads only what it returns. The oldest segment comes first, so
 // expiry reads only what it deletes.
+
 import type { ByteStore } from '../task/byte-store.ts';
+import type { Encoder } from '../topology/topic.ts';
 import { NUMBER_BYTES, numberAt, pack, TAGS } from './layout.ts';
 import { type StoreAccess, scan } from './store-access.ts';
 import { StoredNumber } from './stored-number.ts';
@@ -143,5 +145,13 @@ export function parseTimeKey(storeKey: Uint8Array): TimeKey | undefined {
     key: storeKey.slice(KEY_AT, at),
     timeMs: numberAt(storeKey, at),
     detail: numberAt(storeKey, at + NUMBER_BYTES),
+  };
+}
+
+/** Returns a function that finds the bytes which have chosen the partition of an entry. */
+export function placedTimeKey({ partitionKey }: Encoder<never>): (storeKey: Uint8Array) => Uint8Array | undefined {
+  return (storeKey) => {
+    const key = parseTimeKey(storeKey)?.key;
+    return key && (partitionKey?.(key) ?? key);
   };
 }

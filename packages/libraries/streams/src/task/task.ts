@@ -51,6 +51,7 @@ export type SinkCodecs = ReadonlyMap<DeclaredTopic, Pick<DeclaredTopic, 'key' | 
 /** What a task needs from the runtime or the test driver. */
 export interface TaskHost {
   readonly partition: number;
+  readonly partitionCountOf: (source: TopicRef) => number;
   readonly time: TimeHost;
   /** Whether dropped records go to a topic, so that their values must reach the step that drops them. */
   readonly keepsDropped: boolean;

@@ -1,6 +1,7 @@
 import { encodeChecked, getOrCreate, numberOrKind, present } from '@moldau/base';
-import { type Message, partitionOfKey, type RecordHeader } from '@moldau/client';
+import type { Message, RecordHeader } from '@moldau/client';
 import { checkedHeaders, isValidTimestamp } from '@moldau/records';
+import { partitionIn } from '../task/partitioner.ts';
 import type { BadRecord, DropReason, Output, StateEntry, StateQuery, Task, TaskHost } from '../task/task.ts';
 import type { TopicRef } from '../task/topic-ref.ts';
 import { type Duration, durationMs } from '../topology/duration.ts';
@@ -83,10 +84,9 @@ export class TestDriver implements Disposable {
     topic: SinkTopic<K, V>,
     records: TestInput<NoInfer<K>, NoInfer<V>> | readonly TestInput<NoInfer<K>, NoInfer<V>>[],
   ): void {
-    const source = refOf(topic);
-    if (!this.#running.some(({ subtopology }) => sourceOf(subtopology, source))) {
-      throw new TopologyError(`the topology does not read topic ${topic.name}`);
-    }
+    const ref = refOf(topic);
+    const [source] = this.#running.flatMap(({ subtopology }) => sourceOf(subtopology, ref) ?? []);
+    if (source === undefined) throw new TopologyError(`the topology does not read topic ${topic.name}`);
     for (const { key, value, timestamp = this.#wallClockMs, headers: given, partition } of 'value' in records
       ? [records]
       : records) {
@@ -161,6 +161,7 @@ export class TestDriver implements Disposable {
   #host(partition: number, time: TaskHost['time']): TaskHost {
     return {
       partition,
+      partitionCountOf: (source) => this.#countOf(source),
       time,
       keepsDropped: false,
       wallClockMs: () => this.#wallClockMs,
@@ -187,7 +188,7 @@ export class TestDriver implements Disposable {
 
   #append(topic: TopicRef, { key, value, timestamp, headers, partitionKey }: Output, chosen?: number): Message {
     const count = this.#countOf(topic);
-    const partition = chosen ?? (key === null ? 0 : partitionOfKey(partitionKey ?? key, count));
+    const partition = chosen ?? (key === null ? 0 : partitionIn(topic, partitionKey ?? key, count));
     if (!(Number.isInteger(partition) && partition >= 0 && partition < count)) {
       throw new TopologyError(`topic ${topic.name} has no partition ${partition}`);
     }

@@ -1,4 +1,5 @@
 import type { DeclaredTopic } from '@moldau/client';
+import type { PartitionOf } from '../task/partitioner.ts';
 import type { StoreReader, Task, TaskHost } from '../task/task.ts';
 import type { TopicRef } from '../task/topic-ref.ts';
 import type { TimePlan } from './time-plan.ts';
@@ -12,6 +13,10 @@ export interface StoreSpec {
   readonly isOrdered: boolean;
   /** Whether its step drops or misses records that come after newer ones. */
   readonly closesWindows?: boolean;
+  /** Returns the partition that has a key. Missing if any may have it: for a processor, or the partitioner `custom`. */
+  readonly partitionOf?: PartitionOf | undefined;
+  /** Returns the argument of `partitionOf` for a key of the changelog; undefined for an entry such as its stream time. */
+  readonly placedKeyOf?: ((storeKey: Uint8Array) => Uint8Array | undefined) | undefined;
   /** Missing for the stores of joins and suppression, which cannot be queried. */
   readonly reader?: StoreReader | undefined;
 }

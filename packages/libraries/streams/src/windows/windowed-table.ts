@@ -1,11 +1,19 @@
 import type { Codec } from '@moldau/client';
 import { type Aggregation, layoutOf } from '../steps/aggregates.ts';
 import { ABSENT, extend, type Flow, requireCodec, type TableFlow } from '../steps/flow.ts';
+import { placedLike } from '../steps/placement.ts';
 import { NAME_THE_STORE } from '../steps/tables.ts';
 import { keyOfText } from '../stores/key-samples.ts';
 import { pack, type Stamped, unstamp } from '../stores/layout.ts';
 import { StoreAccess } from '../stores/store-access.ts';
-import { parseTimeKey, type TimeKey, TimeStore, type TimeStoreShape, timeEntries } from '../stores/time-store.ts';
+import {
+  parseTimeKey,
+  placedTimeKey,
+  type TimeKey,
+  TimeStore,
+  type TimeStoreShape,
+  timeEntries,
+} from '../stores/time-store.ts';
 import { decoderOf, encoderOf } from '../task/failure.ts';
 import type { StateEntry, StoreReader } from '../task/task.ts';
 import { perTask } from '../task/task-context.ts';
@@ -71,6 +79,7 @@ export function windowedTable<K, V, A>(
     layout: layoutOf(shape.layout, aggregation),
     isOrdered: true,
     closesWindows: true,
+    ...placedLike(flow, placedTimeKey(codecs.key)),
     reader: readerOf(shape, codecs),
   };
   let isOldNeeded = false;

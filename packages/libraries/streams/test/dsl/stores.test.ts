@@ -52,6 +52,7 @@ function bareTask(define: (builder: Builder) => unknown) {
   const sent: string[] = [];
   const task = subtopology.createTask({
     partition: 0,
+    partitionCountOf: () => 1,
     time: {
       reports: new Map(subtopology.sources.map(({ name }) => [name, NO_REPORT])),
       quietAfterMs: Number.POSITIVE_INFINITY,

@@ -75,7 +75,7 @@ describe('bad records', () => {
   function parsing() {
     const builder = streams();
     builder
-      .stream(topic('words', string(), json<number>()))
+      .stream(topic('words', string(), json<number>()), { partitioner: 'custom' })
       .groupByKey()
       .count({ store: 'totals' })
       .to(COUNTS);

@@ -143,14 +143,14 @@ test('restore: waits for an open transaction in its changelog, while other tasks
     await ending.promise;
   });
   await sent.promise;
-  await Promise.all(['a', 'b'].map((key, partition) => producer.send('words', { key, value: '', partition })));
+  await Promise.all(['a', 'd'].map((key, partition) => producer.send('words', { key, value: '', partition })));
   const app = await run(counting());
-  await until(totals).toEqual({ b: 1 });
+  await until(totals).toEqual({ d: 1 });
   await until(() => app.tasks()).toContainEqual({ id: 'words-0', state: 'restoring', lag: 1, restoredCount: 0 });
   expect(app.state).toBe('restoring');
   ending.reject(new Error('abort'));
   await expect(open).rejects.toThrow('abort');
-  await until(totals).toEqual({ a: 1, b: 1 });
+  await until(totals).toEqual({ a: 1, d: 1 });
 });
 
 test('table: reports once that its source was created again while the application was stopped', async () => {

@@ -46,7 +46,8 @@ export const END = 'end';
 export const END_MS = 100_000;
 
 const groupOf = (value: string): string => value.slice(0, 1);
-const read = (builder: Builder, from = LEFT) => builder.stream(from).filter((value) => value !== END);
+const read = (builder: Builder, from = LEFT) =>
+  builder.stream(from, { partitioner: 'custom' }).filter((value) => value !== END);
 const count = <K>(stream: Stream<K, string>, windows: Windows) =>
   stream.groupBy(groupOf, string()).windowedBy(windows).count({ store: 'counts' }).suppress();
 const write = (table: Table<Windowed<string>, bigint>): void => table.mapValues(String).toStream().map(named).to(OUT);

@@ -25,7 +25,7 @@ type Stage = Awaited<ReturnType<typeof stage>>;
 /** Counts each value in windows of 5 minutes. The keys of the results are the value and the minute. */
 function windowing({ isFinal = false, isRegrouped = true } = {}): Builder {
   const builder = streams();
-  const words = builder.stream(WORDS);
+  const words = builder.stream(WORDS, { partitioner: 'custom' });
   const grouped = isRegrouped ? words.groupBy((word) => word, string()) : words.groupByKey();
   const counts = grouped.windowedBy(tumbling('5m')).count({ store: 'counts' });
   (isFinal ? counts.suppress() : counts)

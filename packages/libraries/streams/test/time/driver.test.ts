@@ -48,7 +48,9 @@ describe('event time in the test driver', () => {
   });
 
   test('without a repartition, a partition follows the others when it has become quiet', () => {
-    const driver = driverOf((builder) => finalCounts(builder.stream(LEFT).groupByKey()), { partitions: 2 });
+    const driver = driverOf((builder) => finalCounts(builder.stream(LEFT, { partitioner: 'custom' }).groupByKey()), {
+      partitions: 2,
+    });
     send(driver, 0, 3);
     send(driver, 1, 100);
     driver.advanceWallClock(4_999);
@@ -58,9 +60,12 @@ describe('event time in the test driver', () => {
   });
 
   test('windows that no step waits for stay open in a quiet partition', () => {
-    const driver = driverOf((builder) => builder.stream(LEFT).groupByKey().windowedBy(tumbling(10)).count(), {
-      partitions: 2,
-    });
+    const driver = driverOf(
+      (builder) => builder.stream(LEFT, { partitioner: 'custom' }).groupByKey().windowedBy(tumbling(10)).count(),
+      {
+        partitions: 2,
+      },
+    );
     send(driver, 1, 100);
     driver.advanceWallClock('1h');
     send(driver, 0, 3);

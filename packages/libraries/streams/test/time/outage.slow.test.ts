@@ -18,7 +18,7 @@ test.each([
   const on = await stage({ protocol, brokers: 3, settings: SETTINGS });
   const builder = streams();
   builder
-    .stream(IN)
+    .stream(IN, { partitioner: 'custom' })
     .groupByKey()
     .windowedBy(tumbling('1m'))
     .count({ store: 'counts' })

@@ -108,6 +108,7 @@ export class World {
     const transaction = (): Transaction => present(slot.run, 'a running task').transaction;
     const task = subtopology.createTask({
       partition,
+      partitionCountOf: () => this.#partitionCount,
       time: {
         reports: new Map(names.map((name) => [name, decodeMetadata(commits.get(name)?.metadata ?? '')])),
         quietAfterMs: QUIET_AFTER_MS,
