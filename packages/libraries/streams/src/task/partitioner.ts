@@ -1,5 +1,3 @@
-// biome-ignore lint/style/noRestrictedImports: crc32 only computes
-import { crc32 } from 'node:zlib';
 import { partitionOfKey } from '@moldau/client';
 
 /**
@@ -29,6 +27,16 @@ export function partitionIn(
   partitionCount: number,
 ): number {
   return (PARTITIONERS[partitioner] ?? partitionOfKey)(key, partitionCount);
+}
+
+/** The CRC-32 of zlib. That module also has calls that wait, so pure packages do not import it. */
+function crc32(bytes: Uint8Array): number {
+  let crc = -1;
+  for (const byte of bytes) {
+    crc ^= byte;
+    for (let bit = 0; bit < 8; bit++) crc = (crc >>> 1) ^ (0xedb88320 & -(crc & 1));
+  }
+  return ~crc >>> 0;
 }
 
 /** FNV-1a with 32 bits, as a signed number. */
