@@ -5,7 +5,10 @@ const STREAMS = `${CLIENT}
   const builder = streams();`;
 
 export const STREAMS_CONTEXTS: Readonly<Record<string, string>> = {
-  'guide/streams-operate': STREAMS,
+  'guide/streams-operate': `${STREAMS}
+    const purchases = topic('purchases', string(), json<{ item: string; cents: number }>());
+    const totals = builder.table(topic('spending', string(), json<number>()));
+    declare const app: import('@moldau/streams').Application;`,
   'reference/streams': `${STREAMS}
     const orders = topic('orders', string(), json<{ user: string; total: number }>());
     const events = topic('events', string(), json<{ id: string }>());

@@ -1,10 +1,10 @@
 import { utf8Decode } from '@moldau/base';
 import { httpRequest } from '@moldau/host/http';
 import { decodeExcerpt, EXCERPT_BYTES_MAX } from '../queries/excerpt.ts';
-import { parametersOf } from '../queries/query.ts';
 import { QueryError } from '../queries/query-error.ts';
 import type { AskInstance } from '../queries/store-queries.ts';
 import type { QueryOptions } from './query-options.ts';
+import { requestOf } from './query-parameters.ts';
 
 /** An instance answers from its own disk, so a longer silence means that it is gone. */
 const ASK_TIMEOUT_MS = 5_000;
@@ -18,12 +18,13 @@ export function instanceAsker({ token, tls }: QueryOptions): AskInstance {
   return async (address, query) => {
     try {
       const path = `/v1/stores/${encodeURIComponent(query.store)}/partitions/${query.partition}`;
-      const url = new URL(`${path}?${parametersOf(query)}`, address);
+      const request = requestOf(query);
+      const url = new URL(`${path}?${request.parameters}`, address);
       // An instance with TLS must never send its token without.
       if (url.protocol !== protocol)
         throw new Error(`its URL does not begin with ${protocol}, as that of this instance`);
       const { status, body, isTruncated } = await httpRequest(url, {
-        headers,
+        headers: { ...request.headers, ...headers },
         tls: { ca: tls?.ca },
         direct: true,
         timeoutMs: ASK_TIMEOUT_MS,

@@ -2,18 +2,20 @@ import type { IncomingMessage, ServerResponse } from 'node:http';
 import { formatAddress, isLoopback, type Logger } from '@moldau/base';
 import { HttpListener, isSameSecret } from '@moldau/host/http';
 import { encodeExcerpt } from '../queries/excerpt.ts';
-import { queryOf } from '../queries/query.ts';
 import { QueryError } from '../queries/query-error.ts';
 import { type AskInstance, StoreQueries } from '../queries/store-queries.ts';
 import type { Application } from '../runtime/application.ts';
 import type { Topology } from '../topology/topology.ts';
 import { instanceAsker } from './ask-instance.ts';
 import { checkedListener, type QueryOptions } from './query-options.ts';
+import { partitionQueryOf, queryOf } from './query-parameters.ts';
 
 /** Further connections are closed. */
 const CONNECTIONS_MAX = 256;
 /** Requests in progress; further ones get 503. Each may hold an excerpt in memory, and takes time from the tasks. */
 const REQUESTS_MAX = 64;
+/** Requests with `after` are counted apart. Otherwise they could keep out the requests of other instances that they await. */
+const WAITING_MAX = 128;
 /** Time limit of the handshake, of the request, and of a client that does not read its response. */
 const SILENCE_MS_MAX = 10_000;
 /** Limits the length of a key or cursor. */
@@ -48,27 +50,37 @@ export async function startQueryServer(options: QueryOptions, logger: Logger): P
   const { tls, advertise = formatAddress({ host, port }).replace(/:\d+$/, '') } = options;
   const ask = instanceAsker(options);
   let subject: Subject | undefined;
-  let requestCount = 0;
+  const usual = { count: 0, countMax: REQUESTS_MAX };
+  const waiting = { count: 0, countMax: WAITING_MAX };
 
   const answer = async (request: IncomingMessage): Promise<Response> => {
     const url = URL.parse(request.url ?? '', 'http://instance');
     if (url === null) return failure('INVALID_QUERY', 'the URL is not valid');
-    if (requestCount > REQUESTS_MAX) return failure('UNAVAILABLE', `${REQUESTS_MAX} requests are in progress`);
+    const kind = url.searchParams.has('after') ? waiting : usual;
+    if (kind.count >= kind.countMax) return failure('UNAVAILABLE', `${kind.countMax} requests are in progress`);
+    kind.count++;
+    try {
+      return await answerAdmitted(request, url);
+    } finally {
+      kind.count--;
+    }
+  };
+  const answerAdmitted = async (request: IncomingMessage, url: URL): Promise<Response> => {
     const rejection = await rejectionOf(request, url, options, isLoopback(host));
     if (rejection !== undefined) return failure('UNAUTHORIZED', rejection, { 'www-authenticate': 'Bearer' });
     if (request.method !== 'GET') return failure('ONLY_GET', 'only GET is supported', { allow: 'GET' });
-    return subject === undefined ? failure('UNAVAILABLE', 'the instance is starting') : await route(url, subject);
+    return subject === undefined
+      ? failure('UNAVAILABLE', 'the instance is starting')
+      : await route(request, url, subject);
   };
   const respond = async (request: IncomingMessage, response: ServerResponse): Promise<void> => {
-    requestCount++;
     const { status, body, headers } = await answer(request).catch((error: unknown) => {
       if (error instanceof QueryError) return failure(error.code, error.message);
       logger.warn('streams.query_failed', { err: error });
       return failure('FAILED', 'the query has failed; the log of the instance says why');
     });
-    requestCount--;
-    const usual = { 'content-type': 'application/json', 'cache-control': 'no-store' };
-    response.writeHead(status, { ...usual, 'x-content-type-options': 'nosniff', ...headers }).end(body);
+    const fixed = { 'content-type': 'application/json', 'cache-control': 'no-store' };
+    response.writeHead(status, { ...fixed, 'x-content-type-options': 'nosniff', ...headers }).end(body);
   };
 
   const listener = new HttpListener({
@@ -115,13 +127,16 @@ async function rejectionOf(
   return isAllowed ? undefined : 'the request has no token that may read this';
 }
 
-async function route({ pathname, searchParams }: URL, { application, topology, queries }: Subject): Promise<Response> {
+async function route(
+  { headers }: IncomingMessage,
+  { pathname, searchParams }: URL,
+  { application, topology, queries }: Subject,
+): Promise<Response> {
   const [, store, partition] = STORE_PATH.exec(pathname) ?? [];
   if (store !== undefined) {
-    const query = queryOf(searchParams);
-    if (partition === undefined) return json(await application.query(store, query));
-    const excerpt = await queries.excerpt({ ...query, store, partition: Number(partition) });
-    return { status: 200, body: encodeExcerpt(excerpt) };
+    if (partition === undefined) return json(await application.query(store, queryOf(searchParams)));
+    const asked = { store, partition: Number(partition), parameters: searchParams, headers };
+    return { status: 200, body: encodeExcerpt(await queries.excerpt(partitionQueryOf(application.stores, asked))) };
   }
   switch (pathname) {
     case '/v1/stores':
@@ -131,8 +146,8 @@ async function route({ pathname, searchParams }: URL, { application, topology, q
     case '/v1/topology':
       return { status: 200, body: topology.describe(), headers: { 'content-type': 'text/plain; charset=utf-8' } };
     case '/metrics': {
-      const headers = { 'content-type': 'text/plain; version=0.0.4; charset=utf-8' };
-      return { status: 200, body: await application.metrics(), headers };
+      const type = 'text/plain; version=0.0.4; charset=utf-8';
+      return { status: 200, body: await application.metrics(), headers: { 'content-type': type } };
     }
     default:
       return failure('NOT_FOUND', 'available are /v1/stores, /v1/stores/NAME, /v1/tasks, /v1/topology and /metrics');

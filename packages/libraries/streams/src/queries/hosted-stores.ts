@@ -1,3 +1,4 @@
+import type { PartitionName } from '@moldau/client';
 import type { CommittedStore } from '../state/task-state.ts';
 import type { StoreSpec } from '../topology/topology.ts';
 
@@ -15,6 +16,11 @@ export interface PartitionHosts {
   readonly standbys: readonly string[];
 }
 
+/** The next offset to process in a partition of a source, which has its name in the cluster. */
+export interface Position extends PartitionName {
+  readonly offset: bigint;
+}
+
 /** This instance's copy of a partition. It is valid until the next `await`. */
 export interface LocalPartition {
   readonly store: CommittedStore;
@@ -22,9 +28,11 @@ export interface LocalPartition {
   readonly state: 'running' | 'restoring' | 'standby';
   /** Offsets of the changelogs that the copy lacks, as far as this instance knows. */
   readonly lag: number;
+  /** The committed state has the effects of the input up to these. Only while it is `running`. */
+  readonly positions?: readonly Position[] | undefined;
 }
 
-/** What queries need from an instance. The partition of a key is `partitionOfKey(bytes, partitionCount)`. */
+/** What queries need from an instance. */
 export interface HostedStores {
   readonly stores: ReadonlyMap<string, StoreInfo>;
   hosts(store: string, partition: number): PartitionHosts;

@@ -11,3 +11,8 @@ export class QueryError extends Error {
     this.code = code;
   }
 }
+
+/** Returns the error of a query that no repetition can mend. */
+export function invalidQuery(message: string, options?: { readonly cause: unknown }): QueryError {
+  return new QueryError('INVALID_QUERY', message, options);
+}

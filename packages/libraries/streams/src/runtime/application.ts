@@ -1,5 +1,6 @@
 import {
   type AbortSignalLike,
+  getOrCreate,
   LogThrottle,
   type MetricSample,
   type MetricsSource,
@@ -11,19 +12,35 @@ import { MoldauError } from '@moldau/client';
 import { taskId } from '../assignment/user-data.ts';
 import type { HostedStores, LocalPartition, PartitionHosts, StoreInfo } from '../queries/hosted-stores.ts';
 import type { Query, QueryResult } from '../queries/query.ts';
+import { planQuery } from '../queries/query-plan.ts';
+import type { EntryOf, Queryable, QueryKey } from '../queries/queryable.ts';
 import { type AskInstance, StoreQueries } from '../queries/store-queries.ts';
 import type { StateDirectory } from '../state/task-state.ts';
 import type { Topology } from '../topology/topology.ts';
 import { TopologyError } from '../topology-error.ts';
+import { BACKLOG_LOOKS, CatchUp } from './catch-up.ts';
 import type { Context } from './context.ts';
 import { currentPlan, planAfterFailover } from './current-plan.ts';
 import { GlobalTable } from './global-table.ts';
 import { Counters, samplesOf } from './metrics.ts';
 import type { Settings } from './options.ts';
 import type { Plan } from './plan.ts';
+import { poll } from './poll.ts';
 import { activeTasks, failedTasks, reportOf } from './report.ts';
 import type { ApplicationState, TaskStatus } from './status.ts';
 import { TaskLoop } from './task-loop.ts';
+
+/** Default of `timeoutMs` in a query. A request over HTTP must be answered before its connection counts as silent. */
+const WRITE_TIMEOUT_MS = 5_000;
+/** The longest delay of a timer. */
+const TIMEOUT_MS_MAX = 2 ** 31 - 1;
+
+/** Ends the wait of {@link Application.caughtUp}. */
+export interface CaughtUpOptions {
+  /** Longest wait, in ms. Default: none, because a rebuild takes as long as its input needs. */
+  readonly timeoutMs?: number | undefined;
+  readonly signal?: AbortSignalLike | undefined;
+}
 
 /** What an instance needs besides its client. */
 export interface ApplicationPorts {
@@ -62,6 +79,7 @@ export class Application implements HostedStores, MetricsSource {
   readonly url: string | undefined;
   readonly #queryServer: ApplicationPorts['queryServer'];
   #context: Context;
+  #catchUp: CatchUp;
   readonly #expose: ApplicationPorts['expose'];
   readonly #stop = new PureAbortController();
   readonly #globals: GlobalTable[] = [];
@@ -85,6 +103,7 @@ export class Application implements HostedStores, MetricsSource {
     const counters = new Counters();
     const throttle = new LogThrottle(client.ports.timers);
     this.#context = { ...client.ports, logger, settings, plan, directory, counters, throttle, fail };
+    this.#catchUp = new CatchUp(this.#context);
     const { subtopologies, globals } = plan.topology;
     const infos = [
       ...subtopologies.flatMap(({ stores }) =>
@@ -118,15 +137,53 @@ export class Application implements HostedStores, MetricsSource {
     return [...this.#globals.map(({ status }) => status), ...(this.#loop?.statuses() ?? [])];
   }
 
-  /** Reads the committed state of a store, and asks other instances for their partitions. @throws QueryError */
-  async query(store: string, query: Query = {}): Promise<QueryResult> {
-    const result = await new StoreQueries(this, this.#queryServer?.ask).query(store, query);
+  /**
+   * Reads the committed state of a store, and asks other instances for their partitions. Given the store or its table
+   * instead of its name, keys and values have its types.
+   *
+   * @throws QueryError
+   */
+  query<K, V>(store: Queryable<K, V>, query?: Query<NoInfer<QueryKey<K>>>): Promise<QueryResult<EntryOf<K, V>>>;
+  query(store: string, query?: Query): Promise<QueryResult>;
+  async query<K, V>(given: string | Queryable<K, V>, query: Query<unknown> | Query = {}): Promise<QueryResult> {
+    const plan = planQuery(this.stores, given, query);
+    const { store } = plan;
+    const { after, timeoutMs = WRITE_TIMEOUT_MS } = query;
+    const queries = new StoreQueries(this, this.#queryServer?.ask);
+    const result = await (after === undefined
+      ? queries.query(plan, this.#catchUp.staleness(store))
+      : this.#catchUp.queryAfter(queries, plan, { after, timeoutMs, stop: this.#stop }));
     const reason = unixMsProblem(query.fromMs ?? 0) ?? unixMsProblem(query.toMs ?? 0);
     if (reason !== undefined && !this.#hasWarnedOfTime) {
       this.#hasWarnedOfTime = true;
       this.#context.logger.warn('streams.query_time_not_ms', { store, reason });
     }
     return result;
+  }
+
+  /**
+   * Resolves when the application, with all of its instances, has processed and committed what its sources had at this
+   * call, also through repartitions, and the stores of this instance show it.
+   *
+   * @throws MoldauError TIMED_OUT, ABORTED, CLOSED, INVALID_ARGUMENT; the error that has stopped the instance
+   */
+  async caughtUp({ timeoutMs, signal }: CaughtUpOptions = {}): Promise<void> {
+    if (timeoutMs !== undefined && !(Number.isInteger(timeoutMs) && timeoutMs >= 1 && timeoutMs <= TIMEOUT_MS_MAX))
+      throw new MoldauError('INVALID_ARGUMENT', `timeoutMs must be a whole number from 1 to ${TIMEOUT_MS_MAX}`);
+    // The offsets of one cluster mean nothing in the one that takes over.
+    const backlogs = new Map<CatchUp, ReturnType<CatchUp['backlog']>>();
+    const look = async (ending: AbortSignalLike): Promise<string | undefined> => {
+      const missing = await getOrCreate(backlogs, this.#catchUp, () => this.#catchUp.backlog(this))(ending);
+      const { state } = this;
+      return missing ?? (state === 'running' || state === 'outdated' ? undefined : `this instance is ${state}`);
+    };
+    const stops = [this.#stop, ...(signal ? [signal] : [])];
+    const missing = await poll<undefined>(this.#context.timers, look, { looks: BACKLOG_LOOKS, timeoutMs, stops });
+    if (missing === undefined) return;
+    if (this.#failure !== undefined) throw this.#failure.error;
+    if (this.#stop.aborted) throw new MoldauError('CLOSED', 'the instance was closed before it had caught up');
+    if (signal?.aborted) throw new MoldauError('ABORTED', 'the wait for the application to catch up was aborted');
+    throw new MoldauError('TIMED_OUT', `the application has not caught up within ${timeoutMs} ms: ${missing}`);
   }
 
   /** Returns the metrics of this instance in the text format of Prometheus. */
@@ -159,13 +216,14 @@ export class Application implements HostedStores, MetricsSource {
     if (this.stores.get(store)?.isGlobal) {
       const table = this.#globals.find(({ subtopology }) => subtopology.stores.some(({ name }) => name === store));
       const { state, lag } = table?.status ?? {};
-      return table && state && lag !== undefined ? { store: table.state.committed(store), state, lag } : undefined;
+      if (table === undefined || state === undefined || lag === undefined) return undefined;
+      return { store: table.state.committed(store), state, lag, positions: table.positions };
     }
     const task = this.#loop?.tasks.get(this.#taskOf(store, partition));
     const lag = task?.stored?.copy.lag;
     if (task?.stored === undefined || lag === undefined) return undefined;
     const state = task.phase === 'standby' && !task.stored.copy.isWhole ? 'restoring' : task.phase;
-    return { store: task.stored.state.committed(store), state, lag };
+    return { store: task.stored.state.committed(store), state, lag, positions: task.running?.positions };
   }
 
   /** Commits, leaves the group, and closes the local state. Does not throw: {@link closed} has the failure. */
@@ -212,6 +270,7 @@ export class Application implements HostedStores, MetricsSource {
       await this.#unload();
       const plan = await planAfterFailover(this.#context, this.#stop);
       if (plan !== undefined) this.#context = { ...this.#context, plan };
+      this.#catchUp = new CatchUp(this.#context);
     }
   }
 
@@ -257,6 +316,7 @@ export class Application implements HostedStores, MetricsSource {
     if (plan.layout.length > 0) this.#loop = new TaskLoop(this.#context, this.#globals, stop);
     this.#isLoaded = true;
     await Promise.all([
+      this.#catchUp.run(stop).catch(fail),
       this.#loop?.run().catch(fail),
       ...this.#globals.map((table) => table.follow(stop, restart).catch(fail)),
     ]);

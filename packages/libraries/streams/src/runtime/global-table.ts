@@ -1,6 +1,7 @@
 import { type AbortSignalLike, present, sleep } from '@moldau/base';
 import { LogTruncatedError, MoldauError } from '@moldau/client';
 import { addresseeIn } from '@moldau/records';
+import type { Position } from '../queries/hosted-stores.ts';
 import type { TaskState } from '../state/task-state.ts';
 import type { Task } from '../task/task.ts';
 import type { Subtopology } from '../topology/topology.ts';
@@ -59,6 +60,10 @@ export class GlobalTable {
   get status(): TaskStatus {
     const { lag, restoredCount } = this.#copy;
     return { id: idOf(this.subtopology), state: this.#isLoaded ? 'running' : 'restoring', lag, restoredCount };
+  }
+
+  get positions(): readonly Position[] {
+    return this.#copy.positions;
   }
 
   /** Reads the topic up to its current end. */

@@ -7,6 +7,7 @@ import type {
   PartitionName,
   ProducerRecord,
 } from '@moldau/client';
+import type { Position } from '../queries/hosted-stores.ts';
 import type { TaskState } from '../state/task-state.ts';
 import type { ByteStore } from '../task/byte-store.ts';
 import { DEFAULT_PARTITIONER, partitionIn } from '../task/partitioner.ts';
@@ -61,6 +62,8 @@ export interface TaskParts {
 
 /** An active task whose state is restored. It is discarded after any failure, with all that it has cached. */
 export class RunningTask {
+  /** Its committed state has the effects of the input up to these. */
+  positions: readonly Position[];
   readonly #context: Context;
   readonly #parts: TaskParts;
   readonly #partition: number;
@@ -87,6 +90,7 @@ export class RunningTask {
     this.#parts = parts;
     this.#partition = partition;
     this.#state = state;
+    this.positions = start.sources;
     this.#queues = subtopology.sources.flatMap((source) =>
       start.sources
         .filter(({ topic }) => topic === context.plan.names.of(source))
@@ -238,13 +242,19 @@ export class RunningTask {
     this.#isStalled = false;
     this.#hasProcessed = false;
     // The offsets are committed even if they are unchanged, because only with them the group can reject a former owner.
+    const offsets = this.#queues.map(({ topic, position, metadata }) => ({
+      topic,
+      partition,
+      offset: position,
+      metadata,
+    }));
+    const stores = changes.map(([store]) => store);
     return {
-      offsets: this.#queues.map(({ topic, position, metadata }) => ({ topic, partition, offset: position, metadata })),
-      confirm: (ends) =>
-        this.#keep(
-          changes.map(([store]) => store),
-          ends,
-        ),
+      offsets,
+      confirm: async (ends) => {
+        await this.#keep(stores, ends);
+        this.positions = offsets;
+      },
     };
   }
 

@@ -1,5 +1,6 @@
 import type { AbortSignalLike } from '@moldau/base';
 import { CopyHistory, LogTruncatedError, type PartitionName, type TopicDescription } from '@moldau/client';
+import type { Position } from '../queries/hosted-stores.ts';
 import type { HistoryMarks, TaskState } from '../state/task-state.ts';
 import { TopologyError } from '../topology-error.ts';
 import type { Context } from './context.ts';
@@ -43,6 +44,11 @@ export class StateCopy {
   /** undefined until the ends are known. */
   get lag(): number | undefined {
     return this.#cursors && lagOf(this.#cursors);
+  }
+
+  /** The offsets up to which it has stored its logs. */
+  get positions(): readonly Position[] {
+    return (this.#cursors ?? []).map(({ topic, partition, offset }) => ({ topic, partition, offset }));
   }
 
   /** Whether it is not being loaded from nothing. Half of a compacted log is a state that has never existed. */

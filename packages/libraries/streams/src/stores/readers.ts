@@ -2,7 +2,6 @@ import type { Codec } from '@moldau/client';
 import type { StateEntry, StoreReader } from '../task/task.ts';
 import type { Encoder } from '../topology/topic.ts';
 import type { StoreSpec } from '../topology/topology.ts';
-import { keyOfText } from './key-samples.ts';
 import { unstamp } from './layout.ts';
 
 /** Describes a store whose keys are the bytes of the codec, and whose values are stamped. */
@@ -19,12 +18,8 @@ export function keyValueSpec<K, V>(
     ...unstamp(value, (bytes) => codecs.value.decode(bytes)),
   });
   const reader: StoreReader = {
-    partitionKey(text) {
-      const key = keyOfText(codecs.key, text);
-      return codecs.key.partitionKey?.(key) ?? key;
-    },
-    read(store, query, countMax) {
-      const key = keyOfText(codecs.key, query.key);
+    keyCodec: codecs.key,
+    read(store, { key }, countMax) {
       const value = store.get(key);
       return value === undefined || countMax < 1 ? [] : [decode(key, value)];
     },

@@ -1,4 +1,4 @@
-import type { DeclaredTopic, FrameWarning, Message, RecordHeader } from '@moldau/client';
+import type { Codec, DeclaredTopic, FrameWarning, Message, RecordHeader } from '@moldau/client';
 import type { ByteStore } from './byte-store.ts';
 import type { TimeReport } from './time-report.ts';
 import type { TopicRef } from './topic-ref.ts';
@@ -75,10 +75,15 @@ export interface StateQuery {
   readonly toMs?: number | undefined;
 }
 
+/** The same with the bytes of the key. */
+export interface KeyQuery extends Omit<StateQuery, 'key'> {
+  readonly key: Uint8Array;
+}
+
 /** One entry of a store, as a query returns it. */
-export interface StateEntry {
-  readonly key: unknown;
-  readonly value: unknown;
+export interface StateEntry<K = unknown, V = unknown> {
+  readonly key: K;
+  readonly value: V;
   readonly timestamp: number;
   readonly window?: { readonly startMs: number; readonly endMs: number } | undefined;
 }
@@ -107,9 +112,11 @@ export interface Task {
 
 /** Decodes the content of a store for queries. */
 export interface StoreReader {
-  /** Returns the bytes that choose the partition of a key. */
-  partitionKey(key: string): Uint8Array;
-  read(store: ByteStore, query: StateQuery, countMax: number): readonly StateEntry[];
+  /** Its `partitionKey` returns the part of a key that chooses the partition. */
+  readonly keyCodec: Codec<unknown> & { readonly partitionKey?: (encoded: Uint8Array) => Uint8Array };
+  /** Returns the key within a key of the store. Only if they differ, as in a store of windows. */
+  readonly keyIn?: (storeKey: Uint8Array) => Uint8Array | undefined;
+  read(store: ByteStore, query: KeyQuery, countMax: number): readonly StateEntry[];
   /** Returns undefined for an entry that the step keeps for itself, such as its stream time, or outside `span`. */
   decode(key: Uint8Array, value: Uint8Array, span?: Omit<StateQuery, 'key'>): StateEntry | undefined;
 }

@@ -1,6 +1,10 @@
 import { encodeChecked, getOrCreate, numberOrKind, present } from '@moldau/base';
 import type { Message, RecordHeader } from '@moldau/client';
 import { checkedHeaders, isValidTimestamp } from '@moldau/records';
+import type { Query, QueryResult } from '../queries/query.ts';
+import { planQuery } from '../queries/query-plan.ts';
+import type { EntryOf, Queryable, QueryKey } from '../queries/queryable.ts';
+import { StoreQueries } from '../queries/store-queries.ts';
 import { partitionIn } from '../task/partitioner.ts';
 import type { BadRecord, DropReason, Output, StateEntry, StateQuery, Task, TaskHost } from '../task/task.ts';
 import type { TopicRef } from '../task/topic-ref.ts';
@@ -9,14 +13,17 @@ import { partitionCounts } from '../topology/partition-counts.ts';
 import { refOf, type SinkTopic, type SourceTopic } from '../topology/topic.ts';
 import type { Subtopology, Topology } from '../topology/topology.ts';
 import { TopologyError } from '../topology-error.ts';
+import { DriverStores } from './driver-stores.ts';
 import { type DrivenTask, DriverTime } from './driver-time.ts';
-import { MemoryStore } from './memory-store.ts';
 
 /** A topology that reads its own output may never come to rest. */
 const ROUNDS_MAX = 10_000;
 
 export interface TestDriverOptions {
-  /** Partitions of each topic that declares none. Default 1. */
+  /**
+   * Partitions of each topic that declares none. Default 1, with which all keys share one task and one stream time. Give
+   * the number that the topics have in the cluster, or a test cannot show what goes wrong between partitions.
+   */
   readonly partitions?: number | undefined;
   /** Start of the wall clock, as Unix time in ms. Default 0. */
   readonly wallClockMs?: number | undefined;
@@ -34,7 +41,7 @@ export interface TestInput<K, V> {
   /** Default: the wall clock. */
   readonly timestamp?: number | undefined;
   readonly headers?: readonly RecordHeader[] | undefined;
-  /** Default: that of the key; 0 without a key. */
+  /** Default: that of the key. Records without a key take the partitions in turn. */
   readonly partition?: number | undefined;
 }
 
@@ -44,17 +51,22 @@ interface Running extends DrivenTask {
   task: Task;
 }
 
-/** Runs the tasks of a topology synchronously, with topics and stores in memory and a clock that the test turns. */
+/**
+ * Runs a topology synchronously, with one task for each partition. Topics and stores are in memory, and the test turns
+ * the clock.
+ */
 export class TestDriver implements Disposable {
   /** Number of records that steps have dropped. */
   readonly dropped: Record<DropReason, number> = { late: 0, 'no-key': 0, 'no-value': 0, 'no-timestamp': 0 };
   readonly #topology: Topology;
   readonly #options: TestDriverOptions;
   readonly #counts: ReadonlyMap<string, number>;
-  readonly #stores = new Map<string, Map<number, MemoryStore>>();
+  readonly #stores = new DriverStores();
   readonly #running: Running[] = [];
   readonly #unread = new Map<string, Message[]>();
   readonly #offsets = new Map<string, bigint>();
+  /** By topic: the number of records without a key that the driver has placed. */
+  readonly #keylessCounts = new Map<string, number>();
   readonly #time: DriverTime;
   #queue: { readonly topic: TopicRef; readonly message: Message }[] = [];
   #wallClockMs: number;
@@ -70,6 +82,7 @@ export class TestDriver implements Disposable {
     for (const subtopology of [...topology.globals, ...topology.subtopologies]) {
       const isGlobal = topology.globals.includes(subtopology);
       const count = isGlobal ? 1 : Math.max(...subtopology.sources.map((source) => this.#countOf(source)));
+      for (const spec of subtopology.stores) this.#stores.add(spec, { partitionCount: count, isGlobal });
       for (let partition = 0; partition < count; partition++) {
         const own = subtopology.sources.filter((source) => partition < this.#countOf(source));
         const task = subtopology.createTask(this.#host(partition, this.#time.hostOf(own, undefined)));
@@ -126,15 +139,25 @@ export class TestDriver implements Disposable {
     );
   }
 
-  /** Returns the entries of a store in all partitions, or those that a query finds. */
+  /** Answers as `query` of an application does. All records are processed, so `after` has nothing to wait for. */
+  query<K, V>(store: Queryable<K, V>, query?: Query<NoInfer<QueryKey<K>>>): Promise<QueryResult<EntryOf<K, V>>>;
+  query(store: string, query?: Query): Promise<QueryResult>;
+  async query<K, V>(store: string | Queryable<K, V>, query: Query<unknown> | Query = {}): Promise<QueryResult> {
+    const plan = planQuery(this.#stores.stores, store, query);
+    return await new StoreQueries(this.#stores, undefined).query(plan, () => false);
+  }
+
+  /** Returns all entries of a store, or those of a key in the partitions in which a query looks for it. */
   store(name: string, query?: StateQuery): StateEntry[] {
-    const reader = this.#running.flatMap((it) => it.subtopology.stores).find((it) => it.name === name)?.reader;
-    if (reader === undefined) throw new TopologyError(`the topology has no store ${name} that can be queried`);
-    return [...(this.#stores.get(name)?.values() ?? [])].flatMap((store) =>
-      query === undefined
-        ? store.range({}, Number.POSITIVE_INFINITY).flatMap(([key, value]) => reader.decode(key, value) ?? [])
-        : reader.read(store, query, Number.POSITIVE_INFINITY),
-    );
+    if (this.#stores.stores.get(name)?.spec.reader === undefined)
+      throw new TopologyError(`the topology has no store ${name} that can be queried`);
+    const { reader, partitions, key } = planQuery(this.#stores.stores, name, { key: query?.key });
+    return partitions.flatMap((partition) => {
+      const part = this.#stores.partOf(name, partition);
+      return key === undefined
+        ? part.range({}, Number.POSITIVE_INFINITY).flatMap((stored) => reader.decode(...stored) ?? [])
+        : reader.read(part, { ...query, key: key.bytes }, Number.POSITIVE_INFINITY);
+    });
   }
 
   /** Turns the wall clock, and runs the punctuations that are due. Partitions become quiet by it. */
@@ -165,11 +188,7 @@ export class TestDriver implements Disposable {
       time,
       keepsDropped: false,
       wallClockMs: () => this.#wallClockMs,
-      store: (name) => {
-        const isGlobal = this.#topology.globals.some(({ stores }) => stores.some((store) => store.name === name));
-        const partitions = getOrCreate(this.#stores, name, () => new Map());
-        return getOrCreate(partitions, isGlobal ? 0 : partition, () => new MemoryStore());
-      },
+      store: (name) => this.#stores.partOf(name, partition),
       send: (topic, output) => {
         const message = this.#append(topic, output);
         if (!topic.isInternal) getOrCreate(this.#unread, topic.name, () => []).push(message);
@@ -188,7 +207,8 @@ export class TestDriver implements Disposable {
 
   #append(topic: TopicRef, { key, value, timestamp, headers, partitionKey }: Output, chosen?: number): Message {
     const count = this.#countOf(topic);
-    const partition = chosen ?? (key === null ? 0 : partitionIn(topic, partitionKey ?? key, count));
+    const partition =
+      chosen ?? (key === null ? this.#nextKeyless(topic) % count : partitionIn(topic, partitionKey ?? key, count));
     if (!(Number.isInteger(partition) && partition >= 0 && partition < count)) {
       throw new TopologyError(`topic ${topic.name} has no partition ${partition}`);
     }
@@ -198,6 +218,13 @@ export class TestDriver implements Disposable {
     const message = { topic: topic.name, partition, offset, timestamp, key, value, headers };
     this.#queue.push({ topic, message });
     return message;
+  }
+
+  /** A producer moves on after each batch, which may be a single record. */
+  #nextKeyless({ name }: TopicRef): number {
+    const count = this.#keylessCounts.get(name) ?? 0;
+    this.#keylessCounts.set(name, count + 1);
+    return count;
   }
 
   #settle({ commits }: { readonly commits: boolean }): void {

@@ -3,7 +3,6 @@ import { type Aggregation, layoutOf } from '../steps/aggregates.ts';
 import { ABSENT, extend, type Flow, requireCodec, type TableFlow } from '../steps/flow.ts';
 import { placedLike } from '../steps/placement.ts';
 import { NAME_THE_STORE } from '../steps/tables.ts';
-import { keyOfText } from '../stores/key-samples.ts';
 import { pack, type Stamped, unstamp } from '../stores/layout.ts';
 import { StoreAccess } from '../stores/store-access.ts';
 import {
@@ -141,9 +140,9 @@ function readerOf<K, A>(shape: WindowShape<K>, codecs: WindowState<K, A>['codecs
     ...unstamp(value, (bytes) => codecs.value.decode(bytes)),
   });
   return {
-    partitionKey: (text) => keyOfText(codecs.key, text),
-    read(store, { key: text, fromMs = 0, toMs = Number.POSITIVE_INFINITY }, countMax) {
-      const key = keyOfText(codecs.key, text);
+    keyCodec: codecs.key,
+    keyIn: (storeKey) => parseTimeKey(storeKey)?.key,
+    read(store, { key, fromMs = 0, toMs = Number.POSITIVE_INFINITY }, countMax) {
       const range = {
         key,
         fromMs: Math.max(0, shape.earliestAt(Math.ceil(fromMs))),

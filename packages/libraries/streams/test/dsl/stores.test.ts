@@ -14,10 +14,10 @@ import {
   string,
   tumbling,
 } from '../../src/index.ts';
+import { MemoryStore } from '../../src/state/memory-store.ts';
 import { keyOfText } from '../../src/stores/key-samples.ts';
 import type { ByteEntry, KeyRange } from '../../src/task/byte-store.ts';
 import { NO_REPORT } from '../../src/task/time-report.ts';
-import { MemoryStore } from '../../src/testing/memory-store.ts';
 import { holds, LEFT, pair, RIGHT } from './scenario.ts';
 
 const hex = (data: Uint8Array | null): string => Buffer.from(data ?? []).toString('hex');

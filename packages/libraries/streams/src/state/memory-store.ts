@@ -1,5 +1,5 @@
-import { toBinary } from '../state/binary.ts';
 import type { ByteEntry, ByteStore, KeyRange } from '../task/byte-store.ts';
+import { toBinary } from './binary.ts';
 
 /** An insertion moves at most this many keys. */
 const CHUNK_COUNT_MAX = 512;
