@@ -1,7 +1,9 @@
 // Readers that build state from a compacted topic are away until its tombstones are gone.
+
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
+import { present } from '@moldau/base';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { MIRRORS_TOPIC } from '../../packages/cluster/metadata/src/index.ts';
 import { type Logger, utf8Decode } from '../../packages/foundation/base/src/index.ts';
@@ -10,6 +12,7 @@ import { ScheduleLog } from '../../packages/libraries/client/src/jobs/schedules/
 import { TopicStore } from '../../packages/libraries/client/src/parts.ts';
 import {
   type Application,
+  acceptState,
   applicationProgress,
   type Builder,
   describeApplication,
@@ -325,7 +328,7 @@ describe.each(sampled(WAYS, 1, { isCostly: true }))('missed deletions in %s', (_
     await until(() => keysIn(standby)).toEqual(['b']);
   });
 
-  test('a table of a source reports the loss once, and a new application reports none', async () => {
+  test('a table of a source stops, reports an accepted loss once, and a new application reports none', async () => {
     const { name, source, client, put, whileAway, run, keysIn, countOf } = await scene('table');
     const missedAtMs = async (key: string, applicationId = name): Promise<number | undefined> => {
       await put(key, '1');
@@ -337,6 +340,9 @@ describe.each(sampled(WAYS, 1, { isCostly: true }))('missed deletions in %s', (_
     };
     expect(await missedAtMs('a')).toBeUndefined();
     await whileAway(() => put('a', null));
+    await put('b', '1');
+    await expect((await run((builder) => builder.table(source))).closed).rejects.toThrow('has missed deletions');
+    await acceptState(client, present(await describeApplication(client, name), 'the application'));
     const atMs = await missedAtMs('b');
     expect(atMs).toBeGreaterThan(0);
     expect(await missedAtMs('c')).toBe(atMs);

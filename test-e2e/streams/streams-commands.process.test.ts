@@ -100,7 +100,7 @@ test('streams commands: describe shows event time and dropped records', async ()
   expect((await items('describe', 'shop'))[1]).toMatchObject({ timeMs: expect.any(Number), dropped: { late: 1 } });
 });
 
-test('streams commands: describe shows that a table has missed deletions', async () => {
+test('streams commands: describe shows that a table has missed deletions, after accept has let it go on', async () => {
   const { run, client } = await setUp('grpc');
   await client.admin().createTopics([{ name: 'rows', partitions: 1 }]);
   const producer = client.producer({ key: string(), value: string() });
@@ -114,8 +114,24 @@ test('streams commands: describe shows that a table has missed deletions', async
   await add('a');
   await client.admin().deleteTopics(['rows']);
   await client.admin().createTopics([{ name: 'rows', partitions: 1 }]);
+  expect((await run('accept', 'table', '-y')).err).toContain('lacks offsets of rows');
+  await client.admin().alterGroupOffsets('table', [{ topic: 'rows', partition: 0, offset: 0n }]);
+  expect(await run('accept', 'table')).toMatchObject({ code: 2 });
+  expect(await run('accept', 'table', '-y')).toMatchObject({ code: 0, out: expect.stringMatching(/^rows +0 +0$/m) });
   await add('b');
   expect((await run('describe', 'table')).out).toMatch(/MISSED-DELETIONS\nrows .* \d{4}-\S+Z$/m);
+});
+
+test('streams commands: a reset names the state that its source cannot rebuild, and needs --accept-loss', async () => {
+  const { run, topics, count, client } = await setUp('grpc');
+  await (await count('shop', 'counts')).close();
+  await client.admin().deleteRecords([{ topic: 'words', partition: 0, before: 1n }]);
+  const before = await topics();
+  const err = expect.stringMatching(/topic words has deleted its oldest records.* cannot rebuild counts/);
+  expect(await run('reset', 'shop', '-y')).toMatchObject({ code: 3, err });
+  expect(await topics()).toEqual(before);
+  expect(await run('reset', 'shop', '-y', '--accept-loss')).toMatchObject({ code: 0, err });
+  expect(await topics()).toEqual([]);
 });
 
 test('streams commands: a reset keeps the topics that no manifest lists, or two', async () => {

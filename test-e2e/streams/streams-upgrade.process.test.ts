@@ -2,9 +2,10 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import process from 'node:process';
+import { present } from '@moldau/base';
 import { type Codec, createClient } from '@moldau/client';
 import { freePort } from '@moldau/harness';
-import { int64, string, topic, windowed } from '@moldau/streams';
+import { acceptState, describeApplication, int64, string, topic, windowed } from '@moldau/streams';
 import { startCluster } from '@moldau/testing';
 import { expect, onTestFinished, test } from 'vitest';
 import { required, withPrograms } from '../support/installed.ts';
@@ -137,9 +138,11 @@ test('streams: the previous release goes on with the state, offsets and manifest
   await producer.send('names', { key: 'ann', value: 'Ann' });
   await producer.send('homes', { key: 'bob', value: 'Brno' });
   await move(TABLES_PROGRAM, 'Brno', { Brno: 2n });
-  await admin.createPartitions([{ name: 'visits', partitions: 2 }]);
   await admin.deleteTopics(['recreated']);
   await admin.createTopics([{ name: 'recreated', partitions: 1 }]);
+  await admin.alterGroupOffsets('towns', [{ topic: 'recreated', partition: 0, offset: 0n }]);
+  await acceptState(client, present(await describeApplication(client, 'towns'), 'the application'));
+  await admin.createPartitions([{ name: 'visits', partitions: 2 }]);
   await producer.send('names', { key: 'bob', value: 'Bob' });
   await move(TABLES_PROGRAM, 'Linz', { Brno: 1n, Linz: 1n });
 

@@ -9,6 +9,7 @@ export {
   json,
   string,
 } from '@moldau/client';
+export { acceptState, offsetsToAccept } from './admin/accept-state.ts';
 export {
   type ApplicationDescription,
   type ApplicationTopic,
@@ -21,6 +22,7 @@ export {
   resetApplication,
   type TopicProgress,
 } from './admin/applications.ts';
+export type { ResetLoss } from './admin/reset-losses.ts';
 export type { AggregateOptions, StoreOptions } from './dsl/aggregations.ts';
 export { type Builder, type BuilderOptions, streams } from './dsl/builder.ts';
 export type { Aggregations, GroupedStream } from './dsl/grouped.ts';

@@ -145,6 +145,7 @@ export const EXAMPLES: Readonly<Record<string, Example>> = {
   'storage adopt': 'orders',
   'storage reset': '',
   'storage status': '',
+  'streams accept': 'counter',
   'streams describe': 'counter',
   'streams list': '',
   'streams reset': 'counter',

@@ -103,11 +103,15 @@ async function clusterOf(name: string, brokers: number, topics: readonly string[
 async function runApplication(cluster: Cluster): Promise<void> {
   const builder = streams();
   builder
-    .stream(topic('letters', string(), string()))
+    .stream(topic('pending', string(), string()))
     .groupByKey()
     .count({ store: 'counts' });
   const application = await builder.run({ applicationId: 'counter', client: cluster.client() });
   await application.close();
+  await cluster
+    .client()
+    .admin()
+    .alterGroupOffsets('counter', [{ topic: 'pending', partition: 0, offset: 0n }]);
 }
 
 const connector = (name: string) => ({ name, 'connector.class': 'FileStreamSource', file: 'in.txt', topic: 'orders' });
@@ -264,6 +268,7 @@ test.each([
   'quota unset --user ann producer_byte_rate',
   'broker replace-directory 1 /data/0/b -b SCRIPTED_CLUSTER',
   'cluster quorum replace --id 12 -b SCRIPTED_CLUSTER',
+  'streams accept counter',
   'streams reset counter',
   'mirror failback taken --source OTHER_KAFKA',
 ])('dry run: the comparison sees what %s changes without the option', async (line) => {

@@ -9,6 +9,7 @@ import { TopicNames } from '../runtime/plan.ts';
 import { readManifest } from '../runtime/prepare-topics.ts';
 import type { DropReason } from '../task/task.ts';
 import { TopologyError } from '../topology-error.ts';
+import { lossesOf, type ResetLoss } from './reset-losses.ts';
 
 const MANIFEST_SUFFIX = new TopicNames('').manifest;
 
@@ -118,6 +119,8 @@ export interface ResetPlan {
   readonly topics: readonly ApplicationTopic[];
   /** Topics with the name of an internal one, which the manifest does not list, or another manifest does too. */
   readonly kept: readonly string[];
+  /** The state that could not be computed again. */
+  readonly losses: readonly ResetLoss[];
 }
 
 /** Decides what a reset deletes, and changes nothing. @throws MoldauError */
@@ -139,16 +142,29 @@ export async function planReset(
       (SUFFIXES.changelog.test(name) || SUFFIXES.repartition.test(name)) &&
       foreign.has(name) === owned.some(({ topic }) => topic === name),
   );
-  return { applicationId, topics: owned.filter(({ topic }) => !foreign.has(topic)), kept };
+  const deleted = owned.filter(({ topic }) => !foreign.has(topic));
+  const manifest = await manifestIn(client, new TopicNames(applicationId).manifest, options);
+  const changelogs = deleted.map(({ topic }) => topic);
+  const losses = manifest === undefined ? [] : await lossesOf(client, { manifest, changelogs }, options);
+  return { applicationId, topics: deleted, kept, losses };
 }
 
 /**
  * Deletes the group and the planned topics. Instances then discard their local state, because new changelogs have new
  * ids. After a failure, plan and reset again before the application starts.
  *
- * @throws MoldauError NON_EMPTY_GROUP while instances run; nothing is deleted then
+ * @throws MoldauError NON_EMPTY_GROUP while instances run; INVALID_ARGUMENT if the plan has losses, without
+ * `acceptLoss`. Nothing is deleted then
  */
-export async function resetApplication(client: Client, plan: ResetPlan, options: AdminOptions = {}): Promise<void> {
+export async function resetApplication(
+  client: Client,
+  plan: ResetPlan,
+  { acceptLoss = false, ...options }: AdminOptions & { readonly acceptLoss?: boolean } = {},
+): Promise<void> {
+  if (plan.losses.length > 0 && !acceptLoss) {
+    const lost = plan.losses.map(({ message }) => message).join('; ');
+    throw new MoldauError('INVALID_ARGUMENT', `${lost}: set acceptLoss to reset ${plan.applicationId} all the same`);
+  }
   const admin = client.admin();
   // The group goes first, because only its coordinator knows for certain that no instance runs.
   await admin.deleteGroup(plan.applicationId, options).catch(unlessNoGroup);

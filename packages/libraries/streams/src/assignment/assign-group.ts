@@ -85,7 +85,7 @@ function rejectionOf(layout: readonly TaskLayout[], counts: PartitionCounts): st
     .find(({ topic, partitionCount }) => (counts.get(topic) ?? 0) > partitionCount);
   if (grown === undefined) return undefined;
   const change = `topic ${grown.topic} has grown from ${grown.partitionCount} to ${counts.get(grown.topic)} partitions`;
-  return `${change}, so its keys no longer meet their state: run "moldau streams reset"`;
+  return `${change}, so its keys no longer meet their state: call repartition() on its stream, and run "moldau streams reset"`;
 }
 
 /** The leader's metadata may not contain a new topic yet, so a count below that of the layout is ignored. */

@@ -40,6 +40,7 @@ const RUN_OPTIONS: KnownOptions<keyof RunOptions> = {
     onBadRecord: true,
     deadLetterTopic: true,
     retiredStores: true,
+    emptyStores: true,
     onRestore: true,
     stateDirectory: true,
     queries: true,

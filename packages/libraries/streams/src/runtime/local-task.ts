@@ -2,9 +2,13 @@ import { type AbortSignalLike, PureAbortController, sleep } from '@moldau/base';
 import { type Consumer, MoldauError, type PartitionName } from '@moldau/client';
 import { taskId } from '../assignment/user-data.ts';
 import type { TaskState } from '../state/task-state.ts';
+import { tagOf } from '../task/time-report.ts';
 import type { Subtopology } from '../topology/topology.ts';
+import { checkState } from './check-state.ts';
 import type { Context } from './context.ts';
 import { isCorruption, isDivergence, isTransient, retryMs } from './failures.ts';
+import { decodeMetadata, encodeMetadata } from './offset-metadata.ts';
+import { faultOf, type PartedOffset } from './positions.ts';
 import { RunningTask, type Start, type TaskParts } from './running-task.ts';
 import { StateCopy } from './state-copy.ts';
 
@@ -16,6 +20,11 @@ export interface Role {
   readonly subtopology: Subtopology;
   readonly partition: number;
   readonly sources: readonly PartitionName[];
+}
+
+/** A start, and those of its offsets that no task has committed. */
+interface CheckedStart extends Start {
+  readonly faults: readonly PartedOffset[];
 }
 
 /**
@@ -136,11 +145,31 @@ export class LocalTask {
     // The offsets come first. Their lookup waits for the last transaction of the previous owner, so that the ends of the
     // changelogs include it.
     const start = role.sources.length > 0 ? await startOf(this.#context, this.#parts.consumer, role, stop) : undefined;
-    await copy?.locate(stop);
+    const { plan } = this.#context;
+    const claims = (start?.sources ?? []).map(({ metadata }) => decodeMetadata(metadata).positions);
+    await copy?.locate(stop, (topic) => Math.max(0, ...claims.map((each) => each.get(tagOf(plan.logId(topic))) ?? 0)));
     await (start === undefined ? copy?.follow(stop) : copy?.restore(stop));
+    if (stop.aborted || start === undefined) return;
+    const {
+      subtopology: { stores },
+      partition,
+    } = role;
+    if (state !== undefined) await checkState(this.#context, { stores, partition, state, faults: start.faults });
+    await this.#claimOffsets(start, stop);
     if (stop.aborted) return;
     this.#start = start;
     this.#parts.onRestored();
+  }
+
+  /** Without transactions, state is written before its offsets. A crash between them must not look like their deletion. */
+  async #claimOffsets({ sources, faults }: CheckedStart, signal: AbortSignalLike): Promise<void> {
+    const { settings, plan } = this.#context;
+    const hasState = plan.layout.some(({ stores }) => stores.length > 0);
+    if (settings.guarantee === 'exactly-once' || !hasState || faults.length === 0 || signal.aborted) return;
+    const metadata = encodeMetadata(decodeMetadata(''));
+    const unclaimed = sources.filter(({ topic }) => faults.some((each) => each.topic === topic));
+    const offsets = unclaimed.map(({ topic, partition, offset }) => ({ topic, partition, offset, metadata }));
+    await this.#parts.consumer.commit(offsets, { signal });
   }
 
   async #open({ subtopology: { stores }, partition }: Role) {
@@ -173,7 +202,7 @@ async function startOf(
   consumer: Consumer,
   role: Role,
   signal: AbortSignalLike,
-): Promise<Start> {
+): Promise<CheckedStart> {
   const admin = settings.client.admin();
   const committed = await consumer.committed(role.sources, { signal });
   const [starts, ends] = await Promise.all([
@@ -202,5 +231,12 @@ async function startOf(
       metadata: offset === undefined ? '' : metadata,
     };
   });
-  return { sources };
+  const faults = role.sources.flatMap(({ topic, partition }) => {
+    const fault = faultOf(
+      committed.find((each) => each.topic === topic),
+      plan.topic(topic).topicId,
+    );
+    return fault === undefined ? [] : { topic, partition, fault };
+  });
+  return { sources, faults };
 }

@@ -16,6 +16,8 @@ export interface StoredStore {
   readonly changelogId: string;
   /** Topics from which its subtopology reads. Empty for a retired store. */
   readonly sources: readonly string[];
+  /** Topics whose records reach it, also through repartition topics. Missing in a manifest of 0.3.0. */
+  readonly inputs?: readonly string[];
 }
 
 export interface Manifest {
@@ -27,7 +29,11 @@ export interface Manifest {
     readonly isInternal: boolean;
     /** Its partitions when the application began to read it. Missing if it has not grown since. */
     readonly firstPartitionCount?: number;
-    /** Only for the source of a table, in a cluster with topic ids. */
+    /** Whether its steps act on each record, and not on the last of each key. Missing in a manifest of 0.3.0. */
+    readonly isStream?: boolean;
+    /** Set for an input of a store that was added or created again, until a start finds all of its offsets. */
+    readonly isNew?: true;
+    /** Only in a cluster with topic ids. 0.3.0 has stored it only for the source of a table. */
     readonly topicId?: string;
     /** Unix time at which an instance found that this id had changed, while the stores had stayed. */
     readonly recreatedAtMs?: number | undefined;

@@ -1,5 +1,5 @@
 import { present } from '@moldau/base';
-import type { Consumer, CopyHistory, PartitionName, ReceivedShare } from '@moldau/client';
+import type { Consumer, HistoryCheck, PartitionName, ReceivedShare } from '@moldau/client';
 import { assignGroup } from '../assignment/assign-group.ts';
 import { decodeOrders, encodeUserData, type Orders, taskId } from '../assignment/user-data.ts';
 import type { Subtopology } from '../topology/topology.ts';
@@ -36,7 +36,7 @@ export class Membership {
     hooks: {
       readonly caughtUp: () => readonly string[];
       readonly onChange: () => void;
-      readonly history: (source: PartitionName) => CopyHistory | undefined;
+      readonly history: (source: PartitionName) => HistoryCheck | undefined;
     },
   ) {
     const { settings, plan } = context;

@@ -8,12 +8,20 @@ import { DROP_REASONS, type DropReason } from '../task/task.ts';
 import type { TimeReport } from '../task/time-report.ts';
 
 const PROGRESS_PREFIX = 'to.';
-const HISTORY_FIELDS = ['cleanOffset', 'currentAtMs', 'missedDeletionsAtMs'] as const;
+const POSITION_PREFIX = 'at.';
+const HISTORY_FIELDS = ['cleanOffset', 'currentAtMs', 'missedDeletionsAtMs', 'accepted'] as const;
 
 /** What a task commits with the offset of one source. */
 export interface OffsetMetadata extends TimeReport, HistoryMark {
   /** Unix time at which the task has last found that this partition has dropped tombstones which it had not read. */
   readonly missedDeletionsAtMs?: number | undefined;
+  /** 1 if an operator has accepted the state at this offset, and the task has not fetched since. */
+  readonly accepted?: number | undefined;
+  /**
+   * The offset itself, and for one source of a task the least ends of its changelogs. The keys are the tags of topic ids,
+   * so they say nothing about the copies of a mirror, or a topic that was created again.
+   */
+  readonly positions: ReadonlyMap<string, number>;
   /** Records of this partition that steps have dropped. */
   readonly dropped: ReadonlyMap<DropReason, number>;
 }
@@ -23,6 +31,7 @@ export function encodeMetadata({
   timeMs,
   setBackMs,
   progress,
+  positions,
   dropped,
   ...history
 }: OffsetMetadata): string {
@@ -30,6 +39,7 @@ export function encodeMetadata({
   if (timeMs !== undefined) text += ` timeMs=${timeMs}`;
   if (setBackMs > 0) text += ` setBackMs=${setBackMs}`;
   for (const [tag, progressMs] of progress) text += ` ${PROGRESS_PREFIX}${tag}=${progressMs}`;
+  for (const [tag, offset] of positions) text += ` ${POSITION_PREFIX}${tag}=${offset}`;
   for (const reason of DROP_REASONS) if (dropped.has(reason)) text += ` ${reason}=${dropped.get(reason)}`;
   for (const name of HISTORY_FIELDS) if (history[name] !== undefined) text += ` ${name}=${history[name]}`;
   return `${text} ${OBEYS_ADDRESSES}`;
@@ -40,16 +50,16 @@ export function decodeMetadata(text: string): OffsetMetadata {
   const pairs = text.startsWith(STREAMS_OFFSET_PREFIX) ? [...text.matchAll(/(?<=^| )([\w.-]+)=(-1|\d{1,16})\b/g)] : [];
   const fields = pairs.map(([, name = '', value]) => [name, Number(value)] as const);
   const numberOf = (wanted: string): number | undefined => fields.find(([name]) => name === wanted)?.[1];
-  const progress = fields.flatMap(([name, value]) =>
-    name.startsWith(PROGRESS_PREFIX) ? [[name.slice(PROGRESS_PREFIX.length), value] as const] : [],
-  );
+  const byTag = (prefix: string): Map<string, number> =>
+    new Map(fields.flatMap(([name, value]) => (name.startsWith(prefix) ? [[name.slice(prefix.length), value]] : [])));
   const dropped = DROP_REASONS.map((reason) => [reason, numberOf(reason) ?? 0] as const);
   return {
     streamTimeMs: numberOf('streamTimeMs') ?? -1,
     timeMs: numberOf('timeMs'),
     setBackMs: numberOf('setBackMs') ?? 0,
     ...Object.fromEntries(fields.filter(([name]) => HISTORY_FIELDS.some((each) => each === name))),
-    progress: new Map(progress),
+    progress: byTag(PROGRESS_PREFIX),
+    positions: byTag(POSITION_PREFIX),
     dropped: new Map(dropped.filter(([, count]) => count > 0)),
   };
 }

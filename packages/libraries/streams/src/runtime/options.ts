@@ -50,12 +50,20 @@ export interface ApplicationOptions {
   readonly droppedTopic?: string | undefined;
   /** Names of stores that earlier topologies had, and whose state may be given up. */
   readonly retiredStores?: readonly string[] | undefined;
+  /** Names of new stores that may start empty, without the records that the application has already processed. */
+  readonly emptyStores?: readonly string[] | undefined;
   /** Called when a task begins to restore, about once a second while it does, and with `lag` 0 at the end. */
   readonly onRestore?: ((task: TaskStatus) => void) | undefined;
 }
 
 type Defaulted = 'guarantee' | 'commitIntervalMs' | 'sessionTimeoutMs' | 'idleWaitMs' | 'quietAfterMs' | 'standbyCount';
-type AlsoDefaulted = 'autoOffsetReset' | 'compression' | 'onBadRecord' | 'onOffsetOutOfRange' | 'retiredStores';
+type AlsoDefaulted =
+  | 'autoOffsetReset'
+  | 'compression'
+  | 'onBadRecord'
+  | 'onOffsetOutOfRange'
+  | 'retiredStores'
+  | 'emptyStores';
 
 /** Options with their defaults. */
 export type Settings = ApplicationOptions & {
@@ -84,6 +92,7 @@ export function settingsOf(options: ApplicationOptions): Settings {
     compression: options.compression ?? 'none',
     onBadRecord: options.onBadRecord ?? (deadLetterTopic === undefined ? 'fail' : 'dead-letter'),
     retiredStores: options.retiredStores ?? [],
+    emptyStores: options.emptyStores ?? [],
   };
   checkChoice('guarantee', settings.guarantee, ['exactly-once', 'at-least-once']);
   checkChoice('autoOffsetReset', settings.autoOffsetReset, ['earliest', 'latest']);
@@ -103,7 +112,8 @@ export function settingsOf(options: ApplicationOptions): Settings {
   if (typeof settings.onBadRecord !== 'function') checkAction(settings.onBadRecord, settings);
   if (typeof (options.createOutputTopics ?? false) !== 'boolean')
     throw invalid('createOutputTopics must be true or false');
-  if (!Array.isArray(settings.retiredStores)) throw invalid('retiredStores must be an array of names');
+  for (const name of ['retiredStores', 'emptyStores'] as const)
+    if (!Array.isArray(settings[name])) throw invalid(`${name} must be an array of names`);
   return settings;
 }
 

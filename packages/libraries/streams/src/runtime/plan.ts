@@ -47,7 +47,11 @@ export interface Plan {
   topic(name: string): KnownTopic;
   /** Returns the number of partitions that a source had when the application began to read it. */
   firstPartitionCount(name: string): number;
-  /** Returns the Unix time at which the source of a table was found to be created again, if it was. */
+  /** Returns the topics whose records reach a store. */
+  inputsOf(store: string): readonly string[];
+  /** Whether the state may be older than the first offsets of a source. */
+  isNewInput(name: string): boolean;
+  /** Returns the Unix time at which a source was found to be created again, if it was. */
   recreatedAtMs(name: string): number | undefined;
   /** Returns the id with which local state remembers the topic that it is a copy of. */
   logId(name: string): string;

@@ -1,7 +1,9 @@
 import { present, sleep, utf8Encode } from '@moldau/base';
 import { type AdminOptions, type Client, frameWarning, LetterTopic, type Message, MoldauError } from '@moldau/client';
+import { hopsOf, withFeeders } from '../queries/upstream.ts';
 import type { Topology } from '../topology/topology.ts';
 import { TopologyError } from '../topology-error.ts';
+import { emptyStores, newInputs, partedInputs, undeclaredStores } from './check-inputs.ts';
 import { createTopics, warnOfRisks } from './create-topics.ts';
 import { retryMs } from './failures.ts';
 import { conflictsOf, decodeManifest, MANIFEST_VERSION, type Manifest } from './manifest.ts';
@@ -63,7 +65,15 @@ export async function prepareTopics(topology: Topology, settings: Settings): Pro
   const existing = await (newOutputs.length === 0 ? lookUp() : whenKnown(client, lookUp));
   const internal = internalTopics(topology, names, existing);
   const stores = topology.subtopologies.flatMap((each) =>
-    each.stores.map(({ name, layout }) => ({ name, layout, sources: each.sources.map((source) => names.of(source)) })),
+    each.stores.map(({ name, layout }) => ({
+      name,
+      layout,
+      sources: each.sources.map((source) => names.of(source)),
+      inputs: withFeeders(hopsOf(topology, name))
+        .map(({ source }) => names.of(source))
+        .sort(),
+      changelog: names.changelog(name),
+    })),
   );
   const previous = existing.has(names.manifest) ? await readManifest(client, names.manifest) : undefined;
   const { stores: before = [], sources: sourcesBefore = [] } = previous?.manifest ?? {};
@@ -71,12 +81,20 @@ export async function prepareTopics(topology: Topology, settings: Settings): Pro
   const unused = sourcesBefore.flatMap(({ topic, isInternal }) =>
     isInternal && existing.has(topic) && internal.every(({ name }) => name !== topic) ? topic : [],
   );
+  const past =
+    previous && stores.length > 0
+      ? { manifest: previous.manifest, topics: existing, offsets: await client.admin().listGroupOffsets(applicationId) }
+      : undefined;
+  const empty = past ? await emptyStores(stores, past, settings) : [];
+  const added = past ? newInputs(stores, past) : new Set<string>();
   reject(applicationId, [
     ...(await missingTransactions(settings, existing)),
     ...conflictsOf(kept, stores, settings.retiredStores),
+    ...(past ? undeclaredStores(empty, past, settings) : []),
     ...internal.flatMap((each) => wrongCount(each, existing)),
     ...(await topicsWithUnprocessedRecords(settings, unused)),
   ]);
+  if (past) reject(applicationId, await partedInputs(stores, { ...past, newInputs: added }, settings));
 
   const letterTopic =
     deadLetterTopic === undefined
@@ -120,10 +138,7 @@ export async function prepareTopics(topology: Topology, settings: Settings): Pro
   const manifest: Manifest = {
     version: MANIFEST_VERSION,
     stores: [
-      ...stores.map((store) => {
-        const changelog = names.changelog(store.name);
-        return { ...store, changelog, changelogId: topic(changelog).topicId };
-      }),
+      ...stores.map((store) => ({ ...store, changelogId: topic(store.changelog).topicId })),
       ...kept.filter((old) => stores.every(({ name }) => name !== old.name)).map((old) => ({ ...old, sources: [] })),
     ],
     sources: topology.subtopologies
@@ -137,13 +152,14 @@ export async function prepareTopics(topology: Topology, settings: Settings): Pro
           partitionCount,
           isInternal: ref.isInternal,
           ...(first < partitionCount && { firstPartitionCount: first }),
-          ...(ref.needsTombstones && topicId !== name && { topicId, recreatedAtMs: recreatedAtMs(name) }),
+          isStream: !ref.needsTombstones,
+          ...(added.has(name) && { isNew: true as const }),
+          ...(topicId !== name && { topicId, recreatedAtMs: recreatedAtMs(name) }),
         };
       }),
   };
-  const empty = stores.map(({ name }) => name).filter((name) => !existing.has(names.changelog(name)));
-  if (previous !== undefined && empty.length > 0)
-    client.ports.logger.warn('streams.stores_start_empty', { applicationId, stores: empty });
+  if (empty.length > 0)
+    client.ports.logger.info('streams.stores_start_empty', { applicationId, stores: empty.map(({ name }) => name) });
   const isStored =
     previous !== undefined && empty.length === 0 && JSON.stringify(previous.manifest) === JSON.stringify(manifest);
   const { revision, writtenMs } = isStored ? previous : await writeManifest(client, names.manifest, manifest);
@@ -152,6 +168,12 @@ export async function prepareTopics(topology: Topology, settings: Settings): Pro
     names,
     topic,
     firstPartitionCount,
+    inputsOf: (store) =>
+      present(
+        stores.find(({ name }) => name === store),
+        `the store ${store}`,
+      ).inputs,
+    isNewInput: (name) => added.has(name),
     recreatedAtMs,
     revision,
     letterTopic,
@@ -176,7 +198,8 @@ async function missingTransactions({ client, guarantee }: Settings, topics: Topi
 function wrongCount({ name, partitionCount }: InternalTopic, topics: Topics): readonly string[] {
   const actual = topics.get(name)?.partitionCount ?? partitionCount;
   if (actual === partitionCount) return [];
-  const advice = 'keys would no longer meet their state, so run "moldau streams reset"';
+  const advice =
+    'keys would no longer meet their state, so call repartition() on the stream of a source that has grown, and run "moldau streams reset"';
   return [`topic ${name} has ${actual} partitions, and the topology now needs ${partitionCount}: ${advice}`];
 }
 

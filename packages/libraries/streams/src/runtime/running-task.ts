@@ -1,7 +1,7 @@
 import { getOrCreate, present } from '@moldau/base';
 import type {
   Consumer,
-  CopyHistory,
+  HistoryCheck,
   MessageBatch,
   OffsetAndMetadata,
   PartitionName,
@@ -12,12 +12,14 @@ import type { TaskState } from '../state/task-state.ts';
 import type { ByteStore } from '../task/byte-store.ts';
 import { DEFAULT_PARTITIONER, partitionIn } from '../task/partitioner.ts';
 import type { DroppedRecord, Output, Task } from '../task/task.ts';
+import { tagOf } from '../task/time-report.ts';
 import type { TopicRef } from '../task/topic-ref.ts';
 import type { Subtopology } from '../topology/topology.ts';
 import { badRecordHandler } from './bad-records.ts';
 import type { Context } from './context.ts';
 import { copyOfDropped, noteDropped } from './dropped-records.ts';
 import { decodeMetadata, encodeMetadata } from './offset-metadata.ts';
+import { lostChangesError } from './positions.ts';
 import { SourceHistory } from './source-history.ts';
 import { SourceQueue } from './source-queue.ts';
 import { TaskTime, timeHostOf } from './task-time.ts';
@@ -74,6 +76,8 @@ export class RunningTask {
   readonly #task: Task;
   readonly #sinks = new Map<TopicRef, string>();
   readonly #time: TaskTime;
+  /** By store: an offset that its changelog has reached when the next commit has succeeded. */
+  readonly #changelogEnds = new Map<string, number>();
   #isDirty = false;
   /** Whether it has processed records since its last commit, and now waits for other tasks. */
   #isStalled = false;
@@ -98,6 +102,7 @@ export class RunningTask {
     );
     for (const queue of this.#queues)
       if (queue.source.needsTombstones) this.#histories.set(queue.topic, new SourceHistory(context, queue));
+    for (const { name } of subtopology.stores) this.#noteChanges(name, 0);
     const reports = new Map(this.#queues.map(({ source, metadata }) => [source.name, decodeMetadata(metadata)]));
     this.#task = subtopology.createTask({
       ...context.plan.codecs,
@@ -140,8 +145,8 @@ export class RunningTask {
     return this.#time.timeMs;
   }
 
-  historyOf(topic: string): CopyHistory | undefined {
-    return this.#histories.get(topic)?.check;
+  historyOf(topic: string): HistoryCheck | undefined {
+    return this.#histories.get(topic);
   }
 
   push({ topic, messages, highWatermark }: MessageBatch<Uint8Array, Uint8Array>): void {
@@ -222,18 +227,27 @@ export class RunningTask {
 
   /** Adds the changes of state to the writer. Returns undefined if there is nothing to commit. */
   prepareCommit(): PreparedCommit | undefined {
-    const { names } = this.#context.plan;
+    const { names, topic: known, logId } = this.#context.plan;
     const partition = this.#partition;
     this.#task.flush();
     const changes = [...(this.#state?.drain() ?? [])];
     for (const [store, records] of changes) {
       const topic = names.changelog(store);
       for (const { key, value } of records) this.#add(topic, { key, value, partition });
+      this.#noteChanges(store, records.length);
     }
+    const ends = [...this.#changelogEnds].map(([store, end]) => [tagOf(logId(names.changelog(store))), end] as const);
     // A new task differs from its empty metadata. With `latest`, a failure before that commit would move its start.
     for (const queue of this.#queues) {
       const history = this.#histories.get(queue.topic)?.report(queue.position, { isIdle: !this.#isDirty });
-      const metadata = encodeMetadata({ ...this.#task.report(queue.source), ...history, dropped: queue.dropped });
+      const positions = new Map(queue === this.#queues[0] ? ends : []);
+      positions.set(tagOf(known(queue.topic).topicId), Number(queue.position));
+      const metadata = encodeMetadata({
+        ...this.#task.report(queue.source),
+        ...history,
+        positions,
+        dropped: queue.dropped,
+      });
       this.#isDirty ||= metadata !== queue.metadata;
       queue.metadata = metadata;
     }
@@ -258,18 +272,24 @@ export class RunningTask {
     };
   }
 
+  #noteChanges(store: string, count: number): void {
+    const end = Number(this.#state?.checkpoint.get(store) ?? 0n) + count;
+    if (end > (this.#changelogEnds.get(store) ?? 0)) this.#changelogEnds.set(store, end);
+  }
+
   async #keep(stores: readonly string[], ends: Ends): Promise<void> {
-    const { plan, logger, counters } = this.#context;
+    const { plan, settings, counters, fail } = this.#context;
     const partition = this.#partition;
     const [offsets, epochs] = [new Map<string, bigint>(), new Map<string, number>()];
     for (const store of stores) {
       const topic = plan.names.changelog(store);
       const written = ends.get(topic)?.get(partition);
       if (written === undefined) continue;
-      // The state is kept: it fits the committed offsets of the sources, and is now the only copy of the lost changes.
       if (written.start < (this.#state?.checkpoint.get(store) ?? 0n)) {
         counters.truncations++;
-        logger.error('streams.changelog_truncated', { topic, partition, offset: Number(written.start) });
+        // The changelog has grown again. The last commit names an end that it cannot reach, so the next owner stops too.
+        this.#changelogEnds.set(store, Number.MAX_SAFE_INTEGER);
+        fail(lostChangesError(settings.applicationId, { topic, partition }));
       }
       offsets.set(store, written.end);
       epochs.set(store, written.leaderEpoch);

@@ -1,56 +1,92 @@
-import { CopyHistory, type HistoryMark } from '@moldau/client';
+import { CopyHistory, type FetchedRange, type HistoryCheck, type HistoryMark } from '@moldau/client';
+import { TopologyError } from '../topology-error.ts';
 import type { Context } from './context.ts';
 import { decodeMetadata, type OffsetMetadata } from './offset-metadata.ts';
+import { remedyText } from './positions.ts';
 import type { SourceQueue } from './source-queue.ts';
 
 /** The time of a mark moves even while no records come. That alone causes a commit only so often. */
 const IDLE_COMMIT_MS = 60_000;
-const ADVICE = 'write the tombstones again, or run "moldau streams reset". A larger delete.retention.ms prevents it';
-const RECREATED = {
-  reason: 'the topic was deleted and created again, and the table keeps the rows of the old topic',
-  advice: 'write tombstones for them, or run "moldau streams reset"',
-};
 
 /**
- * Notices that a source has dropped tombstones which its task has not read. The task cannot repair that: results and
- * other stores were computed from the deleted rows. So it reports the loss, and keeps it in its commits.
+ * Stops the instance if a source has dropped tombstones which its task has not read. The task cannot repair that: results
+ * and other stores were computed from the deleted rows. A loss that an operator has accepted stays in its commits.
  */
-export class SourceHistory {
-  readonly check: CopyHistory;
+export class SourceHistory implements HistoryCheck {
+  readonly #copy: CopyHistory;
   #mark: HistoryMark;
   #missedDeletionsAtMs: number | undefined;
+  /** An acceptance holds for what the first fetch shows. */
+  #isAccepted: boolean;
+  #isBroken = false;
 
+  /** @throws TopologyError if the topic was created again */
   constructor(
-    { settings, logger, counters, clock, plan }: Context,
+    { settings, logger, counters, clock, plan, fail }: Context,
     { topic, partition, offset, metadata }: SourceQueue,
   ) {
-    const { streamTimeMs, cleanOffset, currentAtMs, missedDeletionsAtMs } = decodeMetadata(metadata);
+    const { applicationId, client } = settings;
+    const { streamTimeMs, cleanOffset, currentAtMs, missedDeletionsAtMs, accepted } = decodeMetadata(metadata);
     this.#mark = { cleanOffset, currentAtMs };
     this.#missedDeletionsAtMs = missedDeletionsAtMs;
-    const report = (atMs: number, words: typeof RECREATED): void => {
-      this.#missedDeletionsAtMs = atMs;
+    this.#isAccepted = accepted !== undefined;
+    /** Returns the error, unless the loss is accepted. */
+    const noteLoss = (atMs: number, reason: string, preparation: string): TopologyError | undefined => {
       counters.missedDeletions++;
-      logger.error('streams.deletions_missed', { topic, partition, ...words });
+      if (!this.#isAccepted) {
+        const remedy = remedyText(applicationId, preparation);
+        return new TopologyError(`application ${applicationId} has missed deletions: ${reason}. ${remedy}`);
+      }
+      this.#missedDeletionsAtMs = atMs;
+      logger.warn('streams.deletions_missed', { topic, partition, reason });
+      return undefined;
     };
     const recreatedAtMs = plan.recreatedAtMs(topic) ?? -1;
-    if (recreatedAtMs > (missedDeletionsAtMs ?? -1)) report(recreatedAtMs, RECREATED);
+    if (recreatedAtMs > (missedDeletionsAtMs ?? -1)) {
+      const reason = `topic ${topic} was deleted and created again or undeleted, and the table keeps the rows of the old topic`;
+      const error = noteLoss(
+        recreatedAtMs,
+        reason,
+        `set the offsets of ${topic} with "moldau group seek ${applicationId}"`,
+      );
+      if (error !== undefined) throw error;
+    }
     const hasRows = streamTimeMs >= 0 && offset > 0n;
-    this.check = new CopyHistory(settings.client, {
+    this.#copy = new CopyHistory(client, {
       topic,
       partition,
       resume: hasRows ? { offset, ...this.#mark } : undefined,
-      onBroken: ({ message: reason }) => report(Math.floor(clock.wallMs()), { reason, advice: ADVICE }),
+      onBroken: ({ message }) => {
+        const error = noteLoss(Math.floor(clock.wallMs()), message, 'write the tombstones again');
+        this.#isBroken = error !== undefined;
+        if (error !== undefined) fail(error);
+      },
     });
+  }
+
+  admit(range: FetchedRange): ReturnType<HistoryCheck['admit']> {
+    const verdict = this.#isBroken ? 'later' : this.#copy.admit(range);
+    if (verdict === 'take') this.#isAccepted = false;
+    return this.#isBroken ? 'later' : verdict;
+  }
+
+  failedOver(): void {
+    this.#copy.failedOver();
   }
 
   /** Returns what to commit with this offset. */
   report(
     offset: bigint,
     { isIdle }: { readonly isIdle: boolean },
-  ): Pick<OffsetMetadata, keyof HistoryMark | 'missedDeletionsAtMs'> {
-    const mark = this.check.markAt(offset);
+  ): Pick<OffsetMetadata, keyof HistoryMark | 'missedDeletionsAtMs' | 'accepted'> {
+    // The copy begins a new history at a break. The next start must find the break again.
+    const mark = this.#isBroken ? this.#mark : this.#copy.markAt(offset);
     const isDue = !isIdle || (mark.currentAtMs ?? 0) - (this.#mark.currentAtMs ?? 0) >= IDLE_COMMIT_MS;
     this.#mark = isDue ? mark : { ...mark, currentAtMs: this.#mark.currentAtMs };
-    return { ...this.#mark, missedDeletionsAtMs: this.#missedDeletionsAtMs };
+    return {
+      ...this.#mark,
+      missedDeletionsAtMs: this.#missedDeletionsAtMs,
+      accepted: this.#isAccepted ? 1 : undefined,
+    };
   }
 }

@@ -4,6 +4,7 @@ import type { Position } from '../queries/hosted-stores.ts';
 import type { HistoryMarks, TaskState } from '../state/task-state.ts';
 import { TopologyError } from '../topology-error.ts';
 import type { Context } from './context.ts';
+import { lostChangesError } from './positions.ts';
 import { type Chunk, type Cursor, lagOf, readLogs } from './read-logs.ts';
 import type { TaskStatus } from './status.ts';
 
@@ -69,9 +70,10 @@ export class StateCopy {
    * Finds the ends of the logs, and discards the state if it is no prefix of them. A changelog ends at its high
    * watermark, because a committed transaction may lie behind one that is still open.
    *
+   * @param endMinOf returns the offset that a changelog had reached at the last commit of its task
    * @throws MoldauError, TopologyError
    */
-  async locate(signal: AbortSignalLike): Promise<void> {
+  async locate(signal: AbortSignalLike, endMinOf: (topic: string) => number = () => 0): Promise<void> {
     const { settings, plan } = this.#context;
     const { state, logs, isChangelog } = this.#parts;
     const admin = settings.client.admin();
@@ -96,6 +98,12 @@ export class StateCopy {
       offset: starts[index]?.offset ?? 0n,
       end: ends[index]?.offset ?? 0n,
     }));
+    // This comes first, because the local state may be the last copy of the lost changes.
+    const shortened = whole.find(({ topic, end }) => end < endMinOf(topic));
+    if (shortened !== undefined) {
+      this.#context.counters.truncations++;
+      throw lostChangesError(settings.applicationId, shortened);
+    }
     // A restored log has its old id, and may have grown past the checkpoint again with other records.
     const mark = restoreId && RESTORE_MARK + restoreId;
     const names = [...state.checkpoint.keys()];

@@ -2,6 +2,8 @@ import { utf8Encode } from '@moldau/base';
 import { describe, expect, test } from 'vitest';
 import {
   type Builder,
+  bytes,
+  defineTopic,
   json,
   keyValueStore,
   type Partitioner,
@@ -68,6 +70,20 @@ describe('placement', () => {
     const driver = driverOf((it) => it.table(topic('left', json(), string())), THREE);
     const records = KEYS.map((key) => ({ key: `{"id": "${key}"}`, value: '' }));
     expect(() => driver.pipe(LEFT, records)).toThrow('The codec writes this key with other bytes');
+  });
+
+  test('a key meets its state after a new version of its schema has moved it', () => {
+    const validate = (value: unknown) => ({ value: String(value) });
+    const key = { '~standard': { version: 1 as const, vendor: 'test', validate } };
+    const source = defineTopic('left', { key, value: string() });
+    const driver = driverOf((it) => it.stream(source).groupByKey().count({ store: 'counts' }), THREE);
+    const framed = [1, 2, 3, 4].map((id) => Uint8Array.of(0, 0, 0, 0, id, ...utf8Encode('"ann"')));
+    expect(new Set(framed.map((each) => partitionIn({}, each, 3))).size).toBeGreaterThan(1);
+    driver.pipe(
+      topic('left', bytes(), string()),
+      framed.map((each) => ({ key: each, value: '' })),
+    );
+    expect(driver.store('counts')).toMatchObject([{ key: 'ann', value: 4n }]);
   });
 
   test.each(PAIRS)('every join finds all partners: %s with %s', (left, right) => {

@@ -1,6 +1,15 @@
-import { utf8Decode } from '@moldau/base';
+import { present, utf8Decode } from '@moldau/base';
 import { describe, expect, test } from 'vitest';
-import { BadRecordError, json, streams, string, type TaskStatus, topic } from '../../src/index.ts';
+import {
+  acceptState,
+  BadRecordError,
+  describeApplication,
+  json,
+  streams,
+  string,
+  type TaskStatus,
+  topic,
+} from '../../src/index.ts';
 import { COUNTS, counting, metric, stage, until, WORDS } from './stage.ts';
 
 describe.each([
@@ -159,7 +168,7 @@ describe('sources', () => {
   test.each(['is moved', 'skips'])(
     'an application whose next records were deleted stops, unless it %s',
     async (how) => {
-      const { run, say, totals, admin, connect } = await stage({ partitions: 1 });
+      const { run, say, totals, admin, client, connect } = await stage({ partitions: 1 });
       const at = { topic: 'words', partition: 0 };
       const first = await run(counting());
       await say('a');
@@ -173,7 +182,10 @@ describe('sources', () => {
           .run(options)
           .then((app) => app.closed),
       ).rejects.toThrow('group app has lost 2 records of words/0');
-      if (how === 'is moved') await admin.alterGroupOffsets('app', [{ ...at, offset: 3n }]);
+      if (how === 'is moved') {
+        await admin.alterGroupOffsets('app', [{ ...at, offset: 3n }]);
+        await acceptState(client, present(await describeApplication(client, 'app'), 'the application'));
+      }
       await run(counting(), how === 'skips' ? { onOffsetOutOfRange: 'earliest' } : {});
       await until(totals).toEqual({ a: 1, c: 1 });
     },

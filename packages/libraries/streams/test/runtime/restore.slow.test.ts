@@ -2,7 +2,15 @@ import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { present, utf8Encode } from '@moldau/base';
 import { describe, expect, test, vi } from 'vitest';
-import { applicationProgress, describeApplication, streams, string, topic } from '../../src/index.ts';
+import {
+  acceptState,
+  applicationProgress,
+  describeApplication,
+  type RunOptions,
+  streams,
+  string,
+  topic,
+} from '../../src/index.ts';
 import { openStateDirectory } from '../../src/node/level-databases.ts';
 import { startApplication } from '../../src/runtime/application.ts';
 import { settingsOf } from '../../src/runtime/options.ts';
@@ -17,7 +25,7 @@ const CHANGELOG = 'app-totals-changelog';
 async function counted() {
   const on = await stage({ partitions: 1 });
   const stateDirectory = await on.folder();
-  const count = async (options: { stateDirectory?: string }, letters: string, total: number) => {
+  const count = async (options: Partial<RunOptions>, letters: string, total: number) => {
     await on.say(letters);
     const app = await on.run(counting(), options);
     await until(on.totals).toMatchObject({ a: total });
@@ -103,10 +111,13 @@ describe('local state', () => {
     expect(metric(app, 'bad_records_total')).toBe(0);
   });
 
-  test('of a deleted changelog is discarded, with a warning', async () => {
-    const { count, stateDirectory, admin, logged } = await counted();
+  test('of a deleted changelog is discarded, if the store may start empty', async () => {
+    const { count, run, stateDirectory, admin, logged } = await counted();
     await admin.deleteTopics([CHANGELOG]);
-    await count({ stateDirectory }, 'a', 1);
+    await expect(run(counting(), { stateDirectory })).rejects.toThrow('store totals is new or has lost its changelog');
+    await admin.createTopics([{ name: CHANGELOG, partitions: 1, configs: { 'cleanup.policy': 'compact' } }]);
+    await expect(run(counting(), { stateDirectory })).rejects.toThrow('store totals is new or has lost its changelog');
+    await count({ stateDirectory, emptyStores: ['totals'] }, 'a', 1);
     expect(logged('streams.stores_start_empty')).toMatchObject([{ stores: ['totals'] }]);
     expect(logged('streams.state_discarded')).toMatchObject([{ keptAt: expect.stringContaining(stateDirectory) }]);
     expect(readdirSync(join(stateDirectory, 'discarded'))).toEqual([]);
@@ -153,12 +164,15 @@ test('restore: waits for an open transaction in its changelog, while other tasks
   await until(totals).toEqual({ a: 1, d: 1 });
 });
 
-test('table: reports once that its source was created again while the application was stopped', async () => {
+test('table: stops if its source was created again while the application was stopped, until that is accepted', async () => {
   const { run, say, client, admin, connect, watch, logged } = await stage({ partitions: 1 });
-  const read = async (keys: string[]): Promise<number> => {
+  const start = () => {
     const builder = streams();
     builder.table(WORDS, { store: 'rows' });
-    const app = await run(builder, { client: connect() });
+    return run(builder, { client: connect() });
+  };
+  const read = async (keys: string[]): Promise<number> => {
+    const app = await start();
     await until(async () => (await app.query('rows')).entries.map(({ key }) => key)).toEqual(keys);
     await app.close();
     return metric(app, 'missed_deletions_total');
@@ -168,6 +182,10 @@ test('table: reports once that its source was created again while the applicatio
   await admin.deleteTopics(['words']);
   await admin.createTopics([{ name: 'words', partitions: 1 }]);
   await connect().producer({ key: string(), value: string() }).send('words', { key: 'b', value: 'b' });
+  for (let starts = 0; starts < 2; starts++)
+    await expect((await start()).closed).rejects.toThrow('topic words was deleted and created again');
+  await admin.alterGroupOffsets('app', [{ topic: 'words', partition: 0, offset: 0n }]);
+  await acceptState(client, present(await describeApplication(client, 'app'), 'the application'));
   expect([await read(['a', 'b']), await read(['a', 'b'])]).toEqual([1, 0]);
   expect(logged('streams.deletions_missed')).toMatchObject([{ reason: expect.stringContaining('created again') }]);
   const application = present(await describeApplication(client, 'app'), 'the application');

@@ -26,7 +26,8 @@ describe('an edited topology', () => {
   test('is rejected if it would misread or lose state, and changes nothing', async () => {
     const { run, admin } = await stage();
     await (await run(counting())).close();
-    const topics = await admin.listTopics();
+    const ownTopics = async () => (await admin.listTopics()).filter((name) => name.startsWith('app-'));
+    const topics = await ownTopics();
     const windows = streams();
     windows
       .stream(WORDS)
@@ -38,8 +39,8 @@ describe('an edited topology', () => {
     moved.stream(OTHER).groupByKey().count({ store: 'totals' });
     await expect(run(moved)).rejects.toThrow('store totals was computed from words, and now from other');
     await expect(run(counting('renamed'))).rejects.toThrow('store totals has state, but is no longer in the topology');
-    expect(await admin.listTopics()).toEqual(topics);
-    await (await run(counting('renamed'), { retiredStores: ['totals'] })).close();
+    expect(await ownTopics()).toEqual(topics);
+    await (await run(counting('renamed'), { retiredStores: ['totals'], emptyStores: ['renamed'] })).close();
     await (await run(counting('renamed'))).close();
     await expect(run(counting(), { retiredStores: ['renamed'] })).rejects.toThrow('store totals was retired');
   });

@@ -1,5 +1,6 @@
+import { present } from '@moldau/base';
 import { expect, test } from 'vitest';
-import { streams, string, topic } from '../../src/index.ts';
+import { acceptState, describeApplication, streams, string, topic } from '../../src/index.ts';
 import { COUNTS, metric, stage, until } from './stage.ts';
 
 const IN = topic('in', string(), string());
@@ -97,7 +98,7 @@ test.each(['grpc', 'kafka'])(
   },
 );
 
-test('truncation: a task discards the state that it has written, when its changelog has other records there', async () => {
+test('truncation: a task stops at a changelog that has lost records, and after that is accepted discards its state', async () => {
   const changelog = 'app-totals-changelog';
   const on = await fragile(changelog, { configs: { 'cleanup.policy': 'compact' } });
   await on.admin.createTopics([{ name: 'in', partitions: 1 }]);
@@ -115,6 +116,27 @@ test('truncation: a task discards the state that it has written, when its change
   await on.cluster.stop(2);
   expect(await count('b')).toEqual(['a', 'b']);
   await on.lose();
+  await expect((await on.run(counting(), options)).closed).rejects.toThrow(`${changelog}/0 has lost committed records`);
+  expect(on.logged('streams.state_discarded')).toEqual([]);
+  await acceptState(on.client, present(await describeApplication(on.client, 'app'), 'the application'));
   expect(await count('x', { stateDirectory: await on.folder() })).toEqual(['a', 'x']);
   expect(await count('y')).toEqual(['a', 'x', 'y']);
+});
+
+test('truncation: a running task stops when its changelog has lost records, and so does the next one', async () => {
+  const on = await fragile('app-totals-changelog', { configs: { 'cleanup.policy': 'compact' } });
+  await on.admin.createTopics([{ name: 'in', assignments: [{ partition: 0, brokerIds: [3] }] }]);
+  const options = { guarantee: 'at-least-once', sessionTimeoutMs: 30_000 } as const;
+  const app = await on.run(counting(), options);
+  const count = async (key: string): Promise<void> => {
+    await on.write('in', key);
+    await until(async () => (await app.query('totals', { key })).entries).toHaveLength(1);
+  };
+  await count('a');
+  await on.cluster.stop(2);
+  await count('b');
+  await on.lose();
+  await on.write('in', 'xyz');
+  await expect(app.closed).rejects.toThrow('has lost committed records');
+  await expect((await on.run(counting(), options)).closed).rejects.toThrow('has lost committed records');
 });

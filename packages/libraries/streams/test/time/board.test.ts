@@ -121,6 +121,7 @@ test('offset metadata: a sample of its stored text', () => {
     timeMs: -1,
     setBackMs: 3,
     progress: new Map([['1x9f', 1_500]]),
+    positions: new Map(),
     dropped: new Map([['late', 2] as const, ['no-key', 1] as const]),
   };
   expect(encodeMetadata(metadata)).toBe(text);
@@ -130,8 +131,9 @@ test('offset metadata: a sample of its stored text', () => {
   expect(tagOf(THROUGH)).toBe('i7d3la');
 });
 
-test('offset metadata: it has the history of the source of a table', () => {
-  const text = 'streamTimeMs=5 cleanOffset=50 currentAtMs=1000 missedDeletionsAtMs=2000 moldau.addresses=1';
+test('offset metadata: it has positions, and the history of the source of a table', () => {
+  const text =
+    'streamTimeMs=5 at.1x9f=7 cleanOffset=50 currentAtMs=1000 missedDeletionsAtMs=2000 accepted=1 moldau.addresses=1';
   expect(decodeMetadata(text)).toMatchObject({ cleanOffset: 50, currentAtMs: 1_000, missedDeletionsAtMs: 2_000 });
   expect(encodeMetadata(decodeMetadata(text))).toBe(text);
 });

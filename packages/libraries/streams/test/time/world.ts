@@ -155,7 +155,7 @@ export class World {
     slot.saved = new Map([...run.stores].map(([name, store]) => [name, copyOf(store)]));
     slot.commits = new Map(
       slot.subtopology.sources.map((source) => {
-        const metadata = encodeMetadata({ ...run.task.report(source), dropped: new Map() });
+        const metadata = encodeMetadata({ ...run.task.report(source), positions: new Map(), dropped: new Map() });
         return [source.name, { offset: run.positions.get(source.name) ?? 0, metadata }];
       }),
     );

@@ -16,5 +16,10 @@ export function addStreams(program: CliCommand): void {
   streams
     .command('reset <application>')
     .description('delete the state and the offsets of a stopped application; shows what it will delete, then asks')
-    .runs(PREVIEWS, async (context, id: string) => (await load()).resetStreams(context, id));
+    .option('--accept-loss', 'also delete state that the sources can no longer rebuild')
+    .runs(PREVIEWS, async (context, id: string, options) => (await load()).resetStreams(context, id, options));
+  streams
+    .command('accept <application>')
+    .description('let a stopped application go on with its state, after a change of its offsets or a loss of records')
+    .runs(PREVIEWS, async (context, id: string) => (await load()).acceptStreams(context, id));
 }

@@ -2,10 +2,12 @@ import { counted } from '@moldau/base';
 import {
   type ApplicationDescription,
   type ApplicationTopic,
+  acceptState,
   applicationLag,
   applicationProgress,
   describeApplication,
   listApplicationIds,
+  offsetsToAccept,
   planReset,
   resetApplication,
   type TopicProgress,
@@ -96,17 +98,22 @@ const DELETED: readonly Column<Deleted>[] = [
   { header: 'KIND', value: (row) => row.kind },
 ];
 
-export async function resetStreams(context: Context, id: string): Promise<number> {
+export async function resetStreams(
+  context: Context,
+  id: string,
+  { acceptLoss = false }: { readonly acceptLoss?: boolean },
+): Promise<number> {
   const client = await context.client();
-  const application = await find(context, id);
-  const { instanceCount } = summaryOf(application);
-  if (instanceCount > 0) {
-    throw new CliError('NON_EMPTY_GROUP', `application ${id} still runs, with ${counted(instanceCount, 'instance')}`, {
-      exitCode: EXIT.someFailed,
-      hint: `stop them; npx moldau streams describe ${id} shows them, a killed one until its session ends`,
+  const application = await findStopped(context, id);
+  const plan = await planReset(client, application, context.call);
+  const lost = plan.losses.map(({ message }) => message).join('; ');
+  if (lost !== '' && !acceptLoss) {
+    throw new CliError('FAILED', `a reset of ${id} would lose state: ${lost}`, {
+      exitCode: EXIT.no,
+      hint: 'nothing was deleted; repeat it with --accept-loss if the remaining records are enough',
     });
   }
-  const plan = await planReset(client, application, context.call);
+  if (lost !== '') context.note(lost);
   for (const topic of plan.kept) context.note(`${topic} stays: it is not certain that it belongs to ${id} alone`);
   const items: Deleted[] = plan.topics.map(({ topic, kind }) => ({ kind, name: topic }));
   const topics = items.map(({ name }) => name).join(', ');
@@ -122,13 +129,41 @@ export async function resetStreams(context: Context, id: string): Promise<number
     { text: id, what: 'the id of the application' },
   );
   try {
-    await resetApplication(client, plan, context.call);
+    await resetApplication(client, plan, { ...context.call, acceptLoss });
   } catch (error) {
     context.note(`the reset is not complete: repeat it before ${id} starts again`);
     throw error;
   }
   await context.show({ ...shown, items });
   return plan.kept.length > 0 ? EXIT.incomplete : EXIT.done;
+}
+
+const ACCEPTED: readonly Column<{ topic: string; partition: number; offset: bigint }>[] = [
+  { header: 'TOPIC', value: (row) => row.topic },
+  { header: 'PARTITION', value: (row) => row.partition, right: true },
+  { header: 'OFFSET', value: (row) => row.offset, right: true },
+];
+
+export async function acceptStreams(context: Context, id: string): Promise<number> {
+  const application = await findStopped(context, id);
+  const items = offsetsToAccept(application).map(({ topic, partition, offset }) => ({ topic, partition, offset }));
+  const what = `this lets ${id} go on at its committed offsets, with state that may lack records, count some twice, or keep deleted rows`;
+  if (context.options.dryRun === true) context.note(`${what}: --dry-run, nothing was changed`);
+  else {
+    await context.confirm(what);
+    await acceptState(await context.client(), application, context.call);
+  }
+  return await context.show({ kind: 'ApplicationOffsetList', items, columns: ACCEPTED });
+}
+
+async function findStopped(context: Context, id: string): Promise<ApplicationDescription> {
+  const application = await find(context, id);
+  const { instanceCount } = summaryOf(application);
+  if (instanceCount === 0) return application;
+  throw new CliError('NON_EMPTY_GROUP', `application ${id} still runs, with ${counted(instanceCount, 'instance')}`, {
+    exitCode: EXIT.someFailed,
+    hint: `stop them; npx moldau streams describe ${id} shows them, a killed one until its session ends`,
+  });
 }
 
 async function find(context: Context, id: string): Promise<ApplicationDescription> {
