@@ -12,13 +12,13 @@ COPY . /checkout
 # Without it, the image has the commit of a lib that matches the sources, or else "unknown".
 ARG COMMIT=
 RUN /checkout/deploy/image/install-modules.sh && if [ -n "$COMMIT" ]; then echo "$COMMIT" >/checkout/lib/.commit; fi
-# rm: Node can require the ES modules, so only Jest needs the copies in CommonJS.
+# find: Node can require the ES modules, so only Jest needs the copies in CommonJS, and only compilers need the types.
 # @moldau/connect: plugins below /opt/moldau import it.
 # drop-npx: hints must name the command as it is called here.
 # chmod: the checkout may be readable only for its owner.
 RUN cd /checkout && mkdir -p /image/usr/local/bin /image/opt/moldau \
  && cp -a LICENSE package.json lib deploy/image/health.mjs deploy/dist/node_modules /image/opt/moldau \
- && rm /image/opt/moldau/lib/*.cjs \
+ && find /image/opt/moldau/lib \( -name '*.cjs' -o -name '*.d.ts' \) -delete \
  && node deploy/image/drop-npx.mjs /image/opt/moldau/lib \
  && sdk=/image/opt/moldau/node_modules/@moldau/connect && mkdir -p $sdk \
  && echo '{ "type": "module", "exports": "./index.js" }' >$sdk/package.json \
