@@ -32,7 +32,7 @@ test('streams: the windows close, and the late sale is kept, as the guide says',
   await page.run('"cents":20,');
   await page.run('sales-per-minute -n 3', { isAnyOrder: true });
   await page.run('"cents":999');
-  await page.run('consume sales-late');
+  await page.retry('dead-letter list', { columns: ['TIME'] });
   page.assertAllRun();
 });
 

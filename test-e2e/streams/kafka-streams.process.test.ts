@@ -121,7 +121,7 @@ async function isAtRest(id: string): Promise<boolean> {
   if (!(await admin.listGroups()).some(({ groupId, state }) => groupId === id && state === 'Stable')) return false;
   const { partitions } = await admin.describeGroup(id);
   const internal = (await admin.listTopics()).filter(
-    (name) => name.startsWith(`${id}-`) && !/-(changelog|topology)$/.test(name),
+    (name) => name.startsWith(`${id}-`) && !/-(changelog|topology|dead-letters)$/.test(name),
   );
   const topics = [...INPUT_TOPICS.filter((name) => !/^global-.*-right$/.test(name)), ...internal];
   const specs = topics.flatMap((topic) => Array.from({ length: PARTITIONS }, (_, partition) => ({ topic, partition })));

@@ -73,12 +73,15 @@ test('streams: old and new instances share an application, and each window is em
   const second = start(NEW_PROGRAM, 'two');
   await until('both have two tasks', () => [first, second].every(({ output }) => output.endsWith('running 2\n')));
   for (const minute of [0, 1, 1, 2]) await order(minute);
-  await closed(2);
+  // The grace of this version is a minute, so its tasks still hold the second window.
+  await expect
+    .poll(totals, { timeout: 30_000 })
+    .toEqual(expect.arrayContaining(USERS.map((user) => `${firstMs} ${user} 4`)));
 
   await first.stop();
   const third = start(NEW_PROGRAM, 'one');
   await third.says(/running 2/);
-  await order(2, 3, 3, 4, 4, 5);
+  await order(2, 3, 3, 4, 4, 5, 6);
   await closed(5);
   expect(await first.ended).toBe(0);
   expect(second.output + third.output).not.toMatch(/state_discarded|state_unreadable|records_dropped/);

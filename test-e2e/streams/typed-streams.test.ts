@@ -188,7 +188,7 @@ describe('one declaration on a cluster', async () => {
     const builder = streams();
     builder.stream(lines).to(between);
     builder.table(between).to(last);
-    const options = { applicationId: 'creating', client, deadLetterTopic: 'letters', droppedTopic: 'dropped' };
+    const options = { applicationId: 'creating', client, deadLetterTopic: 'letters' };
     const before = await client.admin().listTopics();
     await expect(builder.run(options)).rejects.toThrow(/topic last does not exist[^;]*createOutputTopics/);
     const creating = { ...options, createOutputTopics: true };
@@ -196,12 +196,7 @@ describe('one declaration on a cluster', async () => {
     expect(await client.admin().listTopics()).toEqual(before);
     await client.ensureTopic(lines);
     await using _app = await builder.run(creating);
-    expect(await partitionsOf('between', 'last', 'letters', 'dropped')).toEqual([
-      2,
-      4,
-      expect.any(Number),
-      expect.any(Number),
-    ]);
+    expect(await partitionsOf('between', 'last', 'letters')).toEqual([2, 4, expect.any(Number)]);
     const [described] = await client.admin().describeConfigs([{ type: 'topic', name: 'last' }]);
     expect(described?.entries).toContainEqual(expect.objectContaining({ name: 'cleanup.policy', value: 'compact' }));
   });

@@ -29,6 +29,8 @@ export interface Case {
   readonly determined: 'updates' | 'rows' | 'values' | 'pairs';
   /** Whether it reads the right side too. */
   readonly isJoin?: true;
+  /** Whether its input stays within the grace. Kafka Streams counts a later record in some of its results, and not in others. */
+  readonly isTimely?: boolean;
   add(steps: Steps): void;
 }
 
@@ -42,7 +44,7 @@ const TOTAL = {
 const pair = (left: string | null, right: string | null): string => `${left}+${right}`;
 const updates = (add: Case['add']): Case => ({ determined: 'updates', add });
 const join = (add: Case['add']): Case => ({ determined: 'updates', isJoin: true, add });
-const outerJoin = (add: Case['add']): Case => ({ determined: 'pairs', isJoin: true, add });
+const outerJoin = (add: Case['add']): Case => ({ determined: 'pairs', isJoin: true, isTimely: true, add });
 
 export const CASES: Readonly<Record<string, Case>> = {
   'word-count': {
@@ -107,7 +109,10 @@ export const CASES: Readonly<Record<string, Case>> = {
         })
         .to(it.texts),
   },
-  'stream-stream-inner': join((it) => it.stream('left').join(it.stream('right'), pair, NEAR).to(it.texts)),
+  'stream-stream-inner': {
+    ...join((it) => it.stream('left').join(it.stream('right'), pair, NEAR).to(it.texts)),
+    isTimely: true,
+  },
   'stream-stream-left': outerJoin((it) => it.stream('left').leftJoin(it.stream('right'), pair, NEAR).to(it.texts)),
   'stream-stream-outer': outerJoin((it) => it.stream('left').outerJoin(it.stream('right'), pair, NEAR).to(it.texts)),
   'stream-stream-uneven': outerJoin((it) =>
@@ -181,9 +186,10 @@ function averages(
 ): Record<string, Case> {
   const write = (it: Steps, totals: Table<Windowed<string>, string>): void =>
     totals.mapValues((total) => amount(total) / Number(letter(total))).to(it.output(keys, float64()));
+  const isTimely = name !== 'tumbling';
   return {
-    [name]: updates((it) => write(it, totalsOf(it))),
-    [`${name}-suppressed`]: updates((it) => write(it, totalsOf(it).suppress())),
+    [name]: { ...updates((it) => write(it, totalsOf(it))), isTimely },
+    [`${name}-suppressed`]: { ...updates((it) => write(it, totalsOf(it).suppress())), isTimely },
   };
 }
 

@@ -16,6 +16,7 @@ const FACTS = [
   'timestamp',
   'step',
   'stacktrace',
+  'dropped',
 ] as const;
 /** Characters of an error that a letter keeps. An error may quote a whole record. */
 const ERROR_LENGTH_MAX = 1000;

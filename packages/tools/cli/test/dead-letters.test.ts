@@ -1,6 +1,7 @@
 import { utf8Decode } from '@moldau/base';
 import { type Client, createClient, defineQueue, defineTopic, json, string } from '@moldau/client';
 import { JOB_GROUP, JOB_ID, withDeadLetterFacts } from '@moldau/records';
+import { streams } from '@moldau/streams';
 import { type Cluster, startCluster } from '@moldau/testing';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { jsonOf, runCommand } from './run-command.ts';
@@ -204,4 +205,27 @@ test('dead-letter: a warning says when the queues cannot be listed', async () =>
     .send('unlisted', { value: 'job', headers: { '__dlq.errors.topic': 'mails' } });
   const argv = ['-b', `kafka://${cluster.kafka[0]}`, 'dead-letter', 'resend', 'unlisted', '--dry-run'];
   expect((await runCommand(argv, {}, createClient)).err).toContain('warning: the queues cannot all be listed');
+});
+
+test('dead-letter: a record that a step has dropped is listed and discarded, and sent only where --to says', async () => {
+  await client.admin().createTopics([{ name: 'sales', partitions: 1 }]);
+  const builder = streams();
+  builder
+    .stream(defineTopic('sales', { key: string(), value: string() }))
+    .groupByKey()
+    .count({ store: 'counts' });
+  await using _app = await builder.run({ applicationId: 'till', client });
+  for (const value of ['tea', 'cake']) await client.producer({ value: string() }).send('sales', { value });
+  await expect
+    .poll(() => items('list', 'till-dead-letters'), { timeout: 15_000 })
+    .toMatchObject(['sales/0@0', 'sales/0@1'].map((origin) => ({ origin, group: 'till', error: 'no-key in counts' })));
+  expect(await moldau('resend', 'till-dead-letters', '-y')).toMatchObject({
+    code: 2,
+    err: expect.stringContaining('would count them twice'),
+  });
+  expect(await moldau('resend', 'till-dead-letters', '-y', '--to', 'elsewhere', '--search', 'tea')).toMatchObject({
+    code: 0,
+  });
+  expect(await moldau('discard', 'till-dead-letters', '-y')).toMatchObject({ code: 0 });
+  expect(await items('list', 'till-dead-letters')).toEqual([]);
 });

@@ -32,7 +32,8 @@ export function signalsTopology(): Builder {
     // The feed gives each symbol a partition of its own.
     .stream(PRICES, { partitioner: 'custom' })
     .groupByKey()
-    .windowedBy(tumbling('1s'))
+    // One feed writes the prices in order, so a signal need not wait for any.
+    .windowedBy(tumbling('1s', { grace: 0 }))
     .aggregate({
       store: 'totals',
       value: json<Total>(),

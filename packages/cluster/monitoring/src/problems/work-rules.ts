@@ -105,7 +105,7 @@ export function runningWorkProblems(facts: WorkFacts, series: WorkSeries): Clust
       problemOf('late-records-dropped', {
         summary: `${title} has dropped ${counted(late.count, 'late record')}`,
         cause: 'their time windows had closed before they arrived',
-        nextStep: 'check the clocks and delays of the producers, or lengthen the grace period of the windows',
+        nextStep: `see them with \`moldau dead-letter list ${letterTopicWord(work.deadLetterTopics)}\`; check the clocks and delays of the producers, or lengthen the grace period of the windows`,
         sinceMs: late.sinceMs,
       }),
     kind === 'mirror' ? laggingMirror(facts, series) : undefined,

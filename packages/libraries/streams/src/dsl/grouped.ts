@@ -17,9 +17,9 @@ export interface Aggregations<K, V, Key> {
   aggregate<A>(options: AggregateOptions<K, V, A>): Table<Key, A>;
 }
 
-/** A stream whose records are aggregated by key. Records without a key are dropped and counted. */
+/** A stream whose records are aggregated by key. Records without a key become dead letters. */
 export interface GroupedStream<K, V> extends Aggregations<K, V, K> {
-  /** Aggregates for each window. Records that come after their window has closed are dropped and counted. */
+  /** Aggregates for each window. Records that come after their window has closed become dead letters. */
   windowedBy(windows: Windows): Aggregations<K, V, Windowed<K>>;
 }
 

@@ -77,7 +77,7 @@ export function joinForeign<K, L, F, R, Out>(
       const leaves = from !== null && !isSame(bytesOf(from), bytesOf(to));
       if (leaves) ask(from, to === null && !joiners.left ? REQUEST.leaveAndAnswer : REQUEST.leave);
       if (to !== null) ask(to, leaves || joiners.left ? REQUEST.subscribe : REQUEST.subscribeQuietly);
-      else if (from === null && row !== null && !joiners.left) task.drop(store, 'no-key');
+      else if (from === null && row !== null && !joiners.left) task.ignore(store, 'no-key');
     };
   });
   writeTopic(asked, requests);

@@ -14,12 +14,13 @@ import { perTask, type TaskContext } from '../task/task-context.ts';
 import { StepTime } from '../time/step-time.ts';
 import { type Duration, durationMs } from '../topology/duration.ts';
 import { heldTime, isCarried, leastTime } from '../topology/flow-time.ts';
+import { graceOf } from '../windows/windows.ts';
 import { arePlacedDifferently, commonKey, guardedJoiners, type Joiners, kindOf } from './joiners.ts';
 
 export interface JoinWindowOptions {
   /** How far apart two records may be; or how much earlier and how much later that of the other stream may be. */
   readonly within: Duration | { readonly before: Duration; readonly after: Duration };
-  /** How long a record still waits for its partners after stream time has passed its window. Default 0. */
+  /** How long a record still waits for its partners after stream time has passed its window. Default 1 minute. */
   readonly grace?: Duration | undefined;
   /** The stores are `NAME-left` and `NAME-right`. Default: derived from the topics or stores before the join. */
   readonly name?: string | undefined;
@@ -41,14 +42,15 @@ export function joinStreams<K, L, R, Out>(
   leftFlow: Flow<K | null, L | null>,
   rightFlow: Flow<K | null, R | null>,
   unguarded: Joiners<L, R, Out>,
-  { within, grace = 0, name = `${leftFlow.anchor}-${rightFlow.anchor}-join` }: JoinWindowOptions,
+  { within, grace: given, name = `${leftFlow.anchor}-${rightFlow.anchor}-join` }: JoinWindowOptions,
 ): Flow<K | null, Out> {
   const { graph } = leftFlow;
   const { before, after } = typeof within === 'object' ? within : { before: within, after: within };
   const [beforeMs, afterMs] = [durationMs('within', before), durationMs('within', after)];
-  const graceMs = durationMs('grace', grace);
+  const grace = graceOf(given);
+  const { graceMs } = grace;
   const spanMs = Math.max(1, beforeMs + afterMs);
-  const shape = { segmentMs: spanMs, retentionMs: spanMs + graceMs, keepMs: 0 };
+  const shape = { segmentMs: spanMs, retentionMs: spanMs + graceMs + 1, keepMs: 0 };
   // Sides that are placed differently meet in the partitions of the default.
   const movable = <V>(flow: Flow<K | null, V>): Flow<K | null, V> =>
     arePlacedDifferently(leftFlow, rightFlow) && flow.placement?.partitioner !== DEFAULT_PARTITIONER
@@ -105,7 +107,9 @@ export function joinStreams<K, L, R, Out>(
     })),
     time: isFollowing ? inputTime : undefined,
   });
-  const streamTimeOf: (task: TaskContext) => StepTime = perTask((task) => new StepTime(task, left.name, inputTime));
+  const streamTimeOf: (task: TaskContext) => StepTime = perTask(
+    (task) => new StepTime(task, left.name, inputTime, grace),
+  );
 
   /** Returns the first record of a side that can get no partner any more. */
   const firstLonely = <V>(task: TaskContext, side: Side<K, V, Out>, nowMs: number): Lonely | undefined => {
@@ -142,23 +146,27 @@ export function joinStreams<K, L, R, Out>(
       return (key, value, timestamp) => {
         const nowMs = streamTime.note(timestamp);
         // As in Kafka Streams, a tombstone joins nothing, but its time closes windows.
-        if (!isPresent(value)) return task.drop(name, 'no-value');
+        if (!isPresent(value)) return task.ignore(name, 'no-value');
         if (key === null) return own.alone && next(key, own.alone(value), timestamp);
-        const place = { key: encodeKey(key), timeMs: timestamp, detail: sequence.raise(sequence.value + 1) };
+        const range = { key: encodeKey(key), fromMs: timestamp - other.aheadMs, toMs: timestamp + own.aheadMs };
+        const openFromMs = streamTime.recordMs - graceMs;
+        if (range.toMs < openFromMs) return task.drop(name, 'late');
+        if (other.alone && timestamp < openFromMs) {
+          // A partner whose window has closed may have been passed on alone, which a pair cannot take back.
+          const [first] = partners.store.entries(range);
+          if (first !== undefined && first.timeMs + other.aheadMs < openFromMs) return task.drop(name, 'late');
+        }
+        const place = { key: range.key, timeMs: timestamp, detail: sequence.raise(sequence.value + 1) };
         const encoded = copyOf(own.encode(value));
-        if (timestamp >= store.oldestMs) store.replace(place, { previous: undefined, next: encoded });
-        else task.drop(name, 'late');
-        if (leftAlone && timestamp === nowMs) while (releaseNext(task, nowMs));
-        const range = { key: place.key, fromMs: timestamp - other.aheadMs, toMs: timestamp + own.aheadMs };
+        store.replace(place, { previous: undefined, next: encoded });
+        if (leftAlone && timestamp >= nowMs) while (releaseNext(task, nowMs));
         let hasPartner = false;
         for (const partner of partners.store.entries(range)) {
           hasPartner = true;
           if (other.alone) partners.waiting.set(partner.timeMs, pack(place.key, partner.detail), undefined);
           next(key, join(value, other.decode(partner.value)), Math.max(timestamp, partner.timeMs));
         }
-        if (hasPartner || own.alone === undefined) return;
-        if (range.toMs < nowMs) next(key, own.alone(value), timestamp);
-        else waiting.set(timestamp, pack(place.key, place.detail), encoded);
+        if (!hasPartner && own.alone) waiting.set(timestamp, pack(place.key, place.detail), encoded);
       };
     });
   attach(left, right, joiners.both);

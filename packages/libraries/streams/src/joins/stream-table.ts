@@ -65,6 +65,6 @@ function lookUpAndJoin<K, L, G, R, Out>(
     const row = isPresent(rowKey) ? read(rowKey) : null;
     if (row !== null) next(key, both(value, row), timestamp);
     else if (left) next(key, left(value, null), timestamp);
-    else if (!isPresent(rowKey)) task.drop(name, 'no-key');
+    else if (!isPresent(rowKey)) task.ignore(name, 'no-key');
   };
 }

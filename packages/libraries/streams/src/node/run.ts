@@ -30,7 +30,6 @@ const RUN_OPTIONS: KnownOptions<keyof RunOptions> = {
     idleWaitMs: true,
     quietAfterMs: true,
     wallClockDelayMs: true,
-    droppedTopic: true,
     standbyCount: true,
     autoOffsetReset: true,
     onOffsetOutOfRange: true,
@@ -46,6 +45,7 @@ const RUN_OPTIONS: KnownOptions<keyof RunOptions> = {
     queries: true,
   },
   renamed: {
+    droppedTopic: 'deadLetterTopic',
     group: 'applicationId',
     groupId: 'applicationId',
     bootstrap: 'client',

@@ -1,6 +1,5 @@
-import { utf8Encode } from '@moldau/base';
-import type { ProducerRecord } from '@moldau/client';
-import { letterTimestamp } from '@moldau/records';
+import type { Message } from '@moldau/client';
+import { factsOfFailure, withDeadLetterFacts } from '@moldau/records';
 import type { DroppedRecord, DropReason } from '../task/task.ts';
 import type { Context } from './context.ts';
 import { countIn } from './metrics.ts';
@@ -13,7 +12,10 @@ const ADVICE: Readonly<Record<DropReason, string>> = {
 };
 
 /** Counts a dropped record, and logs it with the others of its step and reason. */
-export function noteDropped({ counters, throttle, logger }: Context, { step, reason, input }: DroppedRecord): void {
+export function noteDropped(
+  { counters, throttle, logger, plan }: Context,
+  { step, reason, input, isLetter }: DroppedRecord,
+): void {
   countIn(counters.dropped, step, reason);
   throttle.note(`dropped ${step} ${reason}`, (count) => {
     const place = input && {
@@ -24,21 +26,20 @@ export function noteDropped({ counters, throttle, logger }: Context, { step, rea
     };
     // Tombstones are usual in a compacted topic.
     const level = reason === 'no-value' ? 'info' : 'warn';
-    logger[level]('streams.records_dropped', { step, reason, count, ...place, advice: ADVICE[reason] });
+    const kept = isLetter ? { deadLetterTopic: plan.letterTopic.name } : {};
+    logger[level]('streams.records_dropped', { step, reason, count, ...place, ...kept, advice: ADVICE[reason] });
   });
 }
 
-/** Returns the input as it was read, for `droppedTopic`. The reason and its place follow its own headers. */
-export function copyOfDropped({ reason, step, input }: DroppedRecord, wallMs: number): ProducerRecord {
-  const place = input && { topic: input.topic, partition: input.partition, offset: input.offset };
-  const added = Object.entries({ reason, step, ...place }).map(([name, value]) => ({
-    name: `__streams.dropped.${name}`,
-    value: utf8Encode(String(value)),
-  }));
+/** Returns the input as it was read, with the facts after its own headers. */
+export function letterOfDropped(
+  { reason, step, input }: DroppedRecord,
+  group: string,
+): Pick<Message, 'key' | 'value' | 'headers'> {
+  const facts = { ...factsOfFailure(input, { group, step, message: `${reason} in ${step}` }), dropped: reason };
   return {
-    key: input?.key,
+    key: input?.key ?? null,
     value: input?.value ?? null,
-    timestamp: letterTimestamp(input?.timestamp, wallMs),
-    headers: [...(input?.headers ?? []), ...added],
+    headers: withDeadLetterFacts(input?.headers ?? [], facts),
   };
 }

@@ -93,7 +93,6 @@ export class GlobalTable {
       partition: 0,
       partitionCountOf: () => count,
       time: timeHostOf(this.#context, new Map()),
-      keepsDropped: false,
       wallClockMs: () => clock.wallMs(),
       store: (name) => this.state.store(name),
       send: () => {

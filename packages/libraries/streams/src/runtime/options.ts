@@ -36,7 +36,7 @@ export interface ApplicationOptions {
   readonly autoOffsetReset?: 'earliest' | 'latest' | undefined;
   /** Whether the application stops if records were deleted before it read them, or skips them. Default `fail`. */
   readonly onOffsetOutOfRange?: 'fail' | 'earliest' | undefined;
-  /** Whether the start creates missing sinks as declared, and `droppedTopic`. Default false. */
+  /** Whether the start creates missing sinks as declared. Default false. */
   readonly createOutputTopics?: boolean | undefined;
   /** Of the topics that the start creates, unless they declare one. Default: that of the cluster. */
   readonly replicationFactor?: number | undefined;
@@ -44,10 +44,11 @@ export interface ApplicationOptions {
   readonly compression?: CompressionType | undefined;
   /** Handling of a record that a codec or a step rejects. Default `dead-letter` with a `deadLetterTopic`, else `fail`. */
   readonly onBadRecord?: BadRecordAction | ((bad: BadRecord) => BadRecordAction) | undefined;
-  /** Name of a topic. The start creates it, and the instance stops when it is full. */
+  /**
+   * The topic for bad records, and for dropped ones such as late records. The start creates it, and the instance stops
+   * when it is full. Default: dropped records go to `ID-dead-letters`, which keeps them for 30 days.
+   */
   readonly deadLetterTopic?: string | undefined;
-  /** A topic for the records that steps drop, such as late ones. Default: they are only counted and logged. */
-  readonly droppedTopic?: string | undefined;
   /** Names of stores that earlier topologies had, and whose state may be given up. */
   readonly retiredStores?: readonly string[] | undefined;
   /** Names of new stores that may start empty, without the records that the application has already processed. */

@@ -26,6 +26,10 @@ export class TopicNames {
     return `${this.#applicationId}-topology`;
   }
 
+  get letters(): string {
+    return `${this.#applicationId}-dead-letters`;
+  }
+
   of({ name, isInternal }: TopicRef): string {
     return isInternal ? `${this.#applicationId}-${name}` : name;
   }
@@ -41,7 +45,7 @@ export interface Plan {
   readonly names: TopicNames;
   readonly layout: readonly TaskLayout[];
   readonly revision: number;
-  readonly letterTopic: LetterTopic | undefined;
+  readonly letterTopic: Pick<LetterTopic, 'name' | 'admit'>;
   /** What all tasks need to read and write the topics of the user. */
   readonly codecs: Pick<TaskHost, 'sinkCodecs' | 'warnOfFrame'>;
   topic(name: string): KnownTopic;

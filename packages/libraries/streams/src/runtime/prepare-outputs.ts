@@ -1,13 +1,7 @@
-import { bytes, type DeclaredTopic, defineTopic } from '@moldau/client';
+import type { DeclaredTopic } from '@moldau/client';
 import type { SinkCodecs } from '../task/task.ts';
 import type { Topology } from '../topology/topology.ts';
 import type { Settings } from './options.ts';
-
-/** Returns the topics of the user that an application writes. */
-export function outputTopics({ outputs }: Topology, settings: Settings): readonly DeclaredTopic[] {
-  const names = [settings.droppedTopic ?? []].flat();
-  return [...outputs, ...names.map((name) => defineTopic(name, { key: bytes(), value: bytes() }))];
-}
 
 /** Creates topics as they are declared. @throws MoldauError */
 export async function createOutputs(

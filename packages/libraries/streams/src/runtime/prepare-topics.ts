@@ -1,15 +1,16 @@
 import { present, sleep, utf8Encode } from '@moldau/base';
-import { type AdminOptions, type Client, frameWarning, LetterTopic, type Message, MoldauError } from '@moldau/client';
+import { type AdminOptions, type Client, frameWarning, type Message, MoldauError } from '@moldau/client';
 import { hopsOf, withFeeders } from '../queries/upstream.ts';
 import type { Topology } from '../topology/topology.ts';
 import { TopologyError } from '../topology-error.ts';
 import { emptyStores, newInputs, partedInputs, undeclaredStores } from './check-inputs.ts';
 import { createTopics, warnOfRisks } from './create-topics.ts';
 import { retryMs } from './failures.ts';
+import { openLetterTopic } from './letter-topic.ts';
 import { conflictsOf, decodeManifest, MANIFEST_VERSION, type Manifest } from './manifest.ts';
 import type { Settings } from './options.ts';
 import { type InternalTopic, internalTopics, type KnownTopic, layoutOf, type Plan, TopicNames } from './plan.ts';
-import { createOutputs, outputTopics, sinkCodecsOf } from './prepare-outputs.ts';
+import { createOutputs, sinkCodecsOf } from './prepare-outputs.ts';
 import { readLogs } from './read-logs.ts';
 
 /** Attempts to find a new topic, whose creation other brokers learn a little later: about 16 s. */
@@ -33,16 +34,13 @@ interface StoredManifest {
  * @throws TopologyError, MoldauError
  */
 export async function prepareTopics(topology: Topology, settings: Settings): Promise<Plan> {
-  const { client, applicationId, deadLetterTopic, droppedTopic, replicationFactor } = settings;
+  const { client, applicationId, deadLetterTopic } = settings;
   const names = new TopicNames(applicationId);
   const all = new Set(await client.admin().listTopics());
   const refs = [...topology.subtopologies, ...topology.globals].flatMap(({ sources, sinks }) => [...sources, ...sinks]);
-  const external = [
-    ...refs.flatMap(({ name, isInternal }) => (isInternal ? [] : name)),
-    ...[droppedTopic ?? []].flat(),
-  ];
+  const external = refs.flatMap(({ name, isInternal }) => (isInternal ? [] : name));
   const missing = [...new Set(external)].filter((name) => !all.has(name));
-  const newOutputs = outputTopics(topology, settings).filter(({ name }) => missing.includes(name));
+  const newOutputs = topology.outputs.filter(({ name }) => missing.includes(name));
   reject(
     applicationId,
     missing.flatMap((name) => {
@@ -51,12 +49,9 @@ export async function prepareTopics(topology: Topology, settings: Settings): Pro
       return settings.createOutputTopics ? [] : `${problem} (the option createOutputTopics creates it)`;
     }),
   );
-  const isSource = (name: string | undefined): boolean =>
-    topology.subtopologies.some(({ sources }) => sources.some((source) => names.of(source) === name));
-  if (isSource(deadLetterTopic))
-    reject(applicationId, [`topic ${deadLetterTopic} is a source, so its dead letters would be read again for ever`]);
-  if (isSource(droppedTopic))
-    reject(applicationId, [`topic ${droppedTopic} is a source, so its dropped records would be read again for ever`]);
+  const letters = deadLetterTopic ?? names.letters;
+  if (topology.subtopologies.some(({ sources }) => sources.some((source) => names.of(source) === letters)))
+    reject(applicationId, [`topic ${letters} is a source, so its dead letters would be read again for ever`]);
 
   // An output may be a source too, whose partitions the checks need.
   await createOutputs(newOutputs, settings);
@@ -96,10 +91,7 @@ export async function prepareTopics(topology: Topology, settings: Settings): Pro
   ]);
   if (past) reject(applicationId, await partedInputs(stores, { ...past, newInputs: added }, settings));
 
-  const letterTopic =
-    deadLetterTopic === undefined
-      ? undefined
-      : await LetterTopic.open(client, { name: deadLetterTopic, replicationFactor });
+  const letterTopic = await openLetterTopic(settings, names);
   const sinkCodecs = await sinkCodecsOf(topology, settings);
   await createTopics(
     settings,
@@ -110,7 +102,7 @@ export async function prepareTopics(topology: Topology, settings: Settings): Pro
     ...topology.globals.flatMap(({ sources }) => sources.map(({ name }) => name)),
   ];
   const { described, configs } = await whenKnown(client, async () => ({
-    described: await describe(client, [...copied, ...external, ...(letterTopic ? [letterTopic.name] : [])]),
+    described: await describe(client, [...copied, ...external, ...[deadLetterTopic ?? []].flat()]),
     configs: await configsOf(client, copied),
   }));
   reject(

@@ -9,7 +9,12 @@ import type { ApplicationState, TaskStatus } from './status.ts';
 type Tasks = OwnReport['tasks'];
 
 /** Returns what an instance tells the brokers. */
-export function reportOf({ settings, plan: { topology, names }, counters }: Context, tasks: Tasks): OwnReport {
+export function reportOf(
+  { settings, plan: { topology, names, letterTopic }, counters }: Context,
+  tasks: Tasks,
+): OwnReport {
+  const lateRecords = [...counters.dropped.values()].reduce((sum, counts) => sum + (counts.get('late') ?? 0), 0);
+  const hasLetterTopic = settings.deadLetterTopic !== undefined || lateRecords + counters.deadLetters > 0;
   const parts = [...topology.subtopologies, ...topology.globals];
   const sources = parts.flatMap((part) => part.sources);
   const outer = (refs: readonly TopicRef[]): string[] => refs.filter((it) => !it.isInternal).map(({ name }) => name);
@@ -18,7 +23,7 @@ export function reportOf({ settings, plan: { topology, names }, counters }: Cont
     groupId: settings.applicationId,
     reads: outer(sources),
     writes: outer(parts.flatMap(({ sinks }) => sinks)),
-    deadLetterTopics: [settings.deadLetterTopic, settings.droppedTopic].filter((name) => name !== undefined),
+    deadLetterTopics: hasLetterTopic ? [letterTopic.name] : [],
     internalTopics: [
       names.manifest,
       ...sources.filter(({ isInternal }) => isInternal).map((ref) => names.of(ref)),
@@ -27,7 +32,7 @@ export function reportOf({ settings, plan: { topology, names }, counters }: Cont
     tasks,
     recordsIn: counters.processed,
     recordsOut: counters.results,
-    lateRecords: [...counters.dropped.values()].reduce((sum, counts) => sum + (counts.get('late') ?? 0), 0),
+    lateRecords,
     deadLetters: counters.deadLetters,
     steps: (topology.outline ?? []).map(({ source, sink, ...step }) => {
       return { ...step, source: source ? names.of(source) : '', sink: sink ? names.of(sink) : '' };

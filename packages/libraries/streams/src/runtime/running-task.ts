@@ -17,7 +17,7 @@ import type { TopicRef } from '../task/topic-ref.ts';
 import type { Subtopology } from '../topology/topology.ts';
 import { badRecordHandler } from './bad-records.ts';
 import type { Context } from './context.ts';
-import { copyOfDropped, noteDropped } from './dropped-records.ts';
+import { letterOfDropped, noteDropped } from './dropped-records.ts';
 import { decodeMetadata, encodeMetadata } from './offset-metadata.ts';
 import { lostChangesError } from './positions.ts';
 import { SourceHistory } from './source-history.ts';
@@ -109,7 +109,6 @@ export class RunningTask {
       partition,
       partitionCountOf: (source) => context.plan.topic(context.plan.names.of(source)).partitionCount,
       time: timeHostOf(context, reports),
-      keepsDropped: context.settings.droppedTopic !== undefined,
       wallClockMs: () => context.clock.wallMs(),
       store: (name) =>
         state !== undefined && subtopology.stores.some((each) => each.name === name)
@@ -327,14 +326,17 @@ export class RunningTask {
 
   #dropped(record: DroppedRecord): void {
     const { reason, input } = record;
-    const { settings, clock } = this.#context;
+    const { settings, plan, counters } = this.#context;
     const { dropped } = present(
       this.#queues.find(({ topic }) => topic === input?.topic) ?? this.#queues[0],
       'a source',
     );
     dropped.set(reason, (dropped.get(reason) ?? 0) + 1);
     noteDropped(this.#context, record);
-    if (settings.droppedTopic !== undefined) this.#add(settings.droppedTopic, copyOfDropped(record, clock.wallMs()));
+    if (!record.isLetter) return;
+    this.#add(plan.letterTopic.name, letterOfDropped(record, settings.applicationId));
+    // Monitoring has a count and a problem of their own for late records.
+    if (reason !== 'late') counters.deadLetters++;
   }
 
   #send(sink: TopicRef, output: Output): void {

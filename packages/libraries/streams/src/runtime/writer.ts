@@ -57,7 +57,7 @@ export class Writer {
   }
 
   add(topic: string, record: ProducerRecord): void {
-    if (topic === this.#context.settings.deadLetterTopic) this.#letterCount++;
+    if (topic === this.#context.plan.letterTopic.name) this.#letterCount++;
     this.#topics.push(topic);
     this.#records.push(record);
     this.#backlogBytes += RECORD_OVERHEAD_BYTES + (record.key?.length ?? 0) + (record.value?.length ?? 0);
@@ -68,7 +68,7 @@ export class Writer {
     if (this.#records.length === 0) return;
     const [topics, records, letterCount] = [this.#topics, this.#records, this.#letterCount];
     this.#clear();
-    if (letterCount > 0) await this.#context.plan.letterTopic?.admit(letterCount);
+    if (letterCount > 0) await this.#context.plan.letterTopic.admit(letterCount);
     const sink = this.#isTransactional ? (await this.#begin()).transaction : present(this.#producer, 'a producer');
     for (let sent = enqueueFrom(0, sink, topics, records); sent < records.length; ) {
       await sink.ready();

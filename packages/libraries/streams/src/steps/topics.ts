@@ -145,12 +145,12 @@ export function writeTopic<K, V>(flow: Flow<K, V>, to: SinkTopic<K, V>): void {
     const encodeKey = encoderOf<NonNullable<K>>(to.name, codecs.key);
     const encodeValue = encoderOf<NonNullable<V>>(to.name, sinkEncoder(codecs.value));
     const feed = sink.isInternal && task.followed.has(to.name) ? new Feed(task, to.name, flow.time) : undefined;
-    const keepsValues = task.host.keepsDropped && Object.is(to.value, PRESENCE);
+    const keepsValues = Object.is(to.value, PRESENCE);
     return (key, value, timestamp) => {
       const keyBytes = isPresent(key) ? encodeKey(key) : null;
       const valueBytes = isPresent(value) ? encodeValue(value) : null;
       const headers = feed === undefined ? task.headers : feed.send(timestamp);
-      // A record that gets a header may be late. A count ignores its value, but the topic of dropped records shows it.
+      // A record that gets a header may be late. A count ignores its value, but its dead letter shows it.
       const isKept = keepsValues && headers !== task.headers && valueBytes !== null;
       task.send(sink, {
         key: keyBytes,
@@ -189,11 +189,15 @@ export function repartition<K, V>(flow: Flow<K, V>, name: string, spread: Spread
   return { ...(readTopic(graph, through, { kind: 'repartition' }) as Flow<K, V>), anchor: name };
 }
 
-/** Drops and counts the records that lack a key. */
-export function keepKeyed<K, V>(flow: Flow<K | null, V>, step: string): Flow<K, V> {
+/** Leaves out the records that lack a key. They match nothing in a join, but other results would miss them. */
+export function keepKeyed<K, V>(
+  flow: Flow<K | null, V>,
+  step: string,
+  otherwise: 'ignore' | 'drop' = 'ignore',
+): Flow<K, V> {
   const keyed = extendWithinStep<K | null, V, K, V>(flow, (next, task) => (key, value, timestamp) => {
     if (isPresent(key)) next(key, value, timestamp);
-    else task.drop(step, 'no-key');
+    else task[otherwise](step, 'no-key');
   });
   return { ...keyed, key: narrowCodec(flow.key), value: flow.value };
 }
@@ -202,14 +206,14 @@ export function keepKeyed<K, V>(flow: Flow<K | null, V>, step: string): Flow<K, 
 export function keepValued<K, V>(flow: Flow<K, V | null>, step: string): Flow<K, NonNullable<V>> {
   const valued = extendWithinStep<K, V | null, K, NonNullable<V>>(flow, (next, task) => (key, value, timestamp) => {
     if (isPresent(value)) next(key, value, timestamp);
-    else task.drop(step, 'no-value');
+    else task.ignore(step, 'no-value');
   });
   return { ...valued, key: flow.key, value: narrowCodec(flow.value) };
 }
 
 /** Returns a flow in which each key is in one partition, and no record lacks a key. */
 export function byKey<K, V>(flow: Flow<K | null, V>, name: string): Flow<K, V> {
-  const keyed = placeKeys(keepKeyed(flow, name), name);
+  const keyed = placeKeys(keepKeyed(flow, name, 'drop'), name);
   flow.graph.copartition(keyed.origins);
   return keyed;
 }

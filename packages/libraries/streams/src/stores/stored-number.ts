@@ -1,12 +1,10 @@
 import { numberAt, pack, TAGS } from './layout.ts';
 import type { StoreAccess } from './store-access.ts';
 
-const IDS = { 'stream-time': 0, newest: 1, sequence: 2 } as const;
+/** 0 is the id of the stream time. */
+const IDS = { newest: 1, sequence: 2 } as const;
 
-/**
- * A number that only grows, and is kept in the store of its step. Kafka Streams forgets the stream time of a step at a
- * restart, and then accepts records for closed windows. Here results do not depend on restarts.
- */
+/** A number that only grows, and is kept in the store of its step. */
 export class StoredNumber {
   /** -1 at first. */
   value: number;

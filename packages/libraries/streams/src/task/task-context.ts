@@ -5,7 +5,7 @@ import type { Message, RecordHeader } from '@moldau/client';
 import { Failure } from './failure.ts';
 import { Progress } from './progress.ts';
 import { Schedules } from './schedules.ts';
-import type { DropReason, Output, TaskHost } from './task.ts';
+import type { DroppedRecord, DropReason, Output, TaskHost } from './task.ts';
 import type { TopicRef } from './topic-ref.ts';
 
 const NO_HEADERS: readonly RecordHeader[] = [];
@@ -46,6 +46,7 @@ export class TaskContext {
   undoCount = 0;
   readonly #undos: (() => void)[] = [];
   readonly #outputs: { readonly topic: TopicRef; readonly output: Output }[] = [];
+  readonly #dropped: DroppedRecord[] = [];
   #depth = 0;
 
   constructor(host: TaskHost, followed: ReadonlySet<string>) {
@@ -72,6 +73,7 @@ export class TaskContext {
     const { input: outerInput, headers: outerHeaders, feederTimeMs: outerFeederTimeMs } = this;
     const undosBefore = this.#undos.length;
     const outputsBefore = this.#outputs.length;
+    const droppedBefore = this.#dropped.length;
     this.input = input;
     this.headers = input?.headers ?? NO_HEADERS;
     this.feederTimeMs = -1;
@@ -83,6 +85,7 @@ export class TaskContext {
       if (error.stage === 'state') throw this.#depth > 1 ? error : error.cause;
       while (this.#undos.length > undosBefore) this.#undos.pop()?.();
       this.#outputs.length = outputsBefore;
+      this.#dropped.length = droppedBefore;
       this.undoCount++;
       this.#report({ stage: error.stage, step: error.step, error: error.cause, input });
     } finally {
@@ -93,6 +96,7 @@ export class TaskContext {
     }
     if (this.#depth > 0) return;
     for (const { topic, output } of this.#outputs) this.host.send(topic, output);
+    if (this.#dropped.length > 0) for (const record of this.#dropped.splice(0)) this.host.onDropped(record);
     // Popping keeps the memory of the arrays; setting their length to 0 frees it for each record.
     while (this.#outputs.pop() !== undefined);
     while (this.#undos.pop() !== undefined);
@@ -115,8 +119,14 @@ export class TaskContext {
     this.isReleasing = true;
   }
 
+  /** Gives up the current record in one step, and makes it a dead letter. */
   drop(step: string, reason: DropReason): void {
-    this.host.onDropped({ step, reason, input: this.input });
+    this.#dropped.push({ step, reason, input: this.input, isLetter: true });
+  }
+
+  /** Only counts the current record, for which a step has no result by definition. */
+  ignore(step: string, reason: DropReason): void {
+    this.#dropped.push({ step, reason, input: this.input, isLetter: false });
   }
 
   send(topic: TopicRef, output: Output): void {

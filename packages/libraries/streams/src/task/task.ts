@@ -30,6 +30,8 @@ export const DROP_REASONS: readonly DropReason[] = ['late', 'no-key', 'no-value'
 export interface DroppedRecord {
   readonly step: string;
   readonly reason: DropReason;
+  /** Whether it becomes a dead letter, because results lack it. Others have no result by definition, as a tombstone. */
+  readonly isLetter: boolean;
   /** The input that was being processed; missing for a result that was held back. */
   readonly input: Message | undefined;
 }
@@ -53,8 +55,6 @@ export interface TaskHost {
   readonly partition: number;
   readonly partitionCountOf: (source: TopicRef) => number;
   readonly time: TimeHost;
-  /** Whether dropped records go to a topic, so that their values must reach the step that drops them. */
-  readonly keepsDropped: boolean;
   /** Default: the codecs of the topics, which write no schema ids. */
   readonly sinkCodecs?: SinkCodecs;
   readonly warnOfFrame?: FrameWarning;

@@ -186,7 +186,6 @@ export class TestDriver implements Disposable {
       partition,
       partitionCountOf: (source) => this.#countOf(source),
       time,
-      keepsDropped: false,
       wallClockMs: () => this.#wallClockMs,
       store: (name) => this.#stores.partOf(name, partition),
       send: (topic, output) => {

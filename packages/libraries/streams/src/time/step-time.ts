@@ -1,5 +1,5 @@
 import { StoreAccess } from '../stores/store-access.ts';
-import { StoredNumber } from '../stores/stored-number.ts';
+import { type Grace, StoredTime } from '../stores/stored-time.ts';
 import { Activity } from '../task/progress.ts';
 import type { TaskContext } from '../task/task-context.ts';
 import { type FlowTime, isCarried } from '../topology/flow-time.ts';
@@ -12,15 +12,15 @@ export class StepTime {
   readonly isCarried: boolean;
   readonly #task: TaskContext;
   readonly #input: FlowTime;
-  readonly #stored: StoredNumber;
+  readonly #stored: StoredTime;
   readonly #activity: Activity;
 
-  constructor(task: TaskContext, store: string, input: FlowTime) {
+  constructor(task: TaskContext, store: string, input: FlowTime, grace: Grace = { graceMs: 0, formerGraceMs: 0 }) {
     const { host } = task;
     this.isCarried = isCarried(input);
     this.#task = task;
     this.#input = input;
-    this.#stored = new StoredNumber(new StoreAccess(task, store), 'stream-time');
+    this.#stored = new StoredTime(new StoreAccess(task, store), grace);
     this.#activity = new Activity(host.wallClockMs(), host.time.quietAfterMs);
   }
 

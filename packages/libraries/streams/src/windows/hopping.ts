@@ -9,17 +9,18 @@ import type { HoppingWindows } from './windows.ts';
 /** Aggregates in tumbling or hopping windows. The time of an entry in the store is the start of its window. */
 export function aggregateHopping<K, V, A>(
   flow: Flow<K | null, V>,
-  { sizeMs, advanceMs, graceMs, keepMs }: HoppingWindows,
+  windows: HoppingWindows,
   aggregation: Aggregation<K, V, A>,
 ): TableFlow<Windowed<K>, A> {
+  const { sizeMs, advanceMs, graceMs, keepMs } = windows;
   const shape: WindowShape<K> = {
     layout: sizeMs === advanceMs ? `window:tumbling:${sizeMs}` : `window:hopping:${sizeMs}:${advanceMs}`,
     segmentMs: advanceMs,
     retentionMs: sizeMs + graceMs,
     keepMs,
+    grace: windows,
     closeDelayMs: graceMs,
     windowMs: sizeMs,
-    includesEnd: false,
     codec: (key) => windowed(key, sizeMs),
     placeOf: ({ startMs }) => ({ timeMs: startMs, detail: 0 }),
     windowAt: ({ timeMs }) => ({ startMs: timeMs, endMs: timeMs + sizeMs }),
@@ -34,12 +35,10 @@ export function aggregateHopping<K, V, A>(
       lookup: ({ key, startMs }) => (startMs < store.oldestMs ? ABSENT : cache.entry(key, startMs)),
       receive(key, value, timestamp) {
         streamTime.note(timestamp);
-        const closedThroughMs = streamTime.recordMs - graceMs;
         const firstMs = Math.floor(Math.max(0, timestamp - sizeMs + advanceMs) / advanceMs) * advanceMs;
-        if (firstMs + sizeMs <= closedThroughMs) state.countLate();
+        if (firstMs + sizeMs + graceMs <= streamTime.recordMs) return state.dropLate();
         for (let startMs = firstMs; startMs <= timestamp; startMs += advanceMs) {
           const endMs = startMs + sizeMs;
-          if (endMs <= closedThroughMs) continue;
           const row = cache.entry(key, startMs);
           const old = isOldNeeded ? cache.copy(row) : null;
           const resultTimestamp = row.value === null ? timestamp : Math.max(timestamp, row.timestamp);

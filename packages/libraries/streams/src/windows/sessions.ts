@@ -13,19 +13,21 @@ const SEGMENT_MS_MIN = 60_000;
 /** Aggregates in sessions. The time of an entry in the store is the end of its session, the detail its start. */
 export function aggregateSessions<K, V, A>(
   flow: Flow<K | null, V>,
-  { gapMs, graceMs, keepMs }: SessionWindows,
+  windows: SessionWindows,
   aggregation: Aggregation<K, V, A>,
 ): TableFlow<Windowed<K>, A> {
+  const { gapMs, graceMs, keepMs } = windows;
   const { merge, store: name } = aggregation;
   if (merge === undefined) throw new TopologyError(`${name} needs the option 'merge', which combines two sessions`);
   const shape: WindowShape<K> = {
     layout: `window:session:${gapMs}`,
     segmentMs: Math.max(2 * gapMs, SEGMENT_MS_MIN),
-    retentionMs: gapMs + graceMs,
+    // A closed session stays for one more gap, so that a record which belongs to it is known to be late.
+    retentionMs: 2 * gapMs + graceMs + 1,
     keepMs,
-    closeDelayMs: gapMs + graceMs,
+    grace: windows,
+    closeDelayMs: gapMs + graceMs + 1,
     windowMs: 0,
-    includesEnd: true,
     codec: sessionWindowed,
     placeOf: ({ startMs, endMs }) => ({ timeMs: endMs, detail: startMs }),
     windowAt: ({ timeMs, detail }) => ({ startMs: detail, endMs: timeMs }),
@@ -35,7 +37,6 @@ export function aggregateSessions<K, V, A>(
     receive(key, value, timestamp) {
       const { store, read, next } = state;
       state.streamTime.note(timestamp);
-      const openFromMs = state.streamTime.recordMs - shape.closeDelayMs;
       const keyBytes = state.encodeKey(key);
       const fromMs = timestamp - gapMs;
       const near: TimeEntry[] = [];
@@ -43,9 +44,11 @@ export function aggregateSessions<K, V, A>(
         if (session.detail > timestamp + gapMs) break;
         near.push(session);
       }
-      const startMs = Math.min(timestamp, near[0]?.detail ?? timestamp);
+      const [first] = near;
+      const firstEndMs = first !== undefined && first.detail <= timestamp ? first.timeMs : timestamp;
+      if (firstEndMs + shape.closeDelayMs <= state.streamTime.recordMs) return state.dropLate();
+      const startMs = Math.min(timestamp, first?.detail ?? timestamp);
       const endMs = Math.max(timestamp, near.at(-1)?.timeMs ?? timestamp);
-      if (endMs < openFromMs) return state.countLate();
 
       let aggregate: A | null = null;
       let old: A | null = null;

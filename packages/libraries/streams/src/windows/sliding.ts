@@ -22,11 +22,11 @@ export function aggregateSliding<K, V, A>(
   const shape: WindowShape<K> = {
     layout: `window:sliding:${sizeMs}`,
     segmentMs: 2 * sizeMs,
-    retentionMs: 2 * sizeMs + graceMs,
+    retentionMs: 2 * sizeMs + graceMs + 1,
     keepMs,
-    closeDelayMs: graceMs,
+    grace: windows,
+    closeDelayMs: graceMs + 1,
     windowMs: sizeMs,
-    includesEnd: true,
     codec: (key) => windowed(key, sizeMs),
     placeOf: ({ startMs }) => ({ timeMs: startMs, detail: 0 }),
     windowAt: ({ timeMs }) => ({ startMs: timeMs, endMs: timeMs + sizeMs }),
@@ -35,13 +35,10 @@ export function aggregateSliding<K, V, A>(
   const input = byKey(keepValued<K | null, V>(flow, aggregation.store), aggregation.store);
   return windowedTable(input, aggregation, shape, (state) => ({
     receive(key, value, timestamp) {
-      // Windows are built from one another, so they close for all records alike: by the time of the step.
-      const openFromMs = state.streamTime.note(timestamp) - graceMs;
-      const lateBeforeMs = state.streamTime.recordMs - graceMs;
-      if (Math.max(timestamp, sizeMs) < lateBeforeMs) state.countLate();
-      if (timestamp + sizeMs < lateBeforeMs) return;
+      state.streamTime.note(timestamp);
+      if (Math.max(timestamp, sizeMs) + graceMs < state.streamTime.recordMs) return state.dropLate();
       const add = (aggregate: A | null): A | null => aggregation.add(aggregate, value, key);
-      slide(state, { key, timestamp, add }, { sizeMs, openFromMs });
+      slide(state, { key, timestamp, add }, sizeMs);
     },
   }));
 }
@@ -49,7 +46,7 @@ export function aggregateSliding<K, V, A>(
 function slide<K, A>(
   state: WindowState<K, A>,
   record: { readonly key: K; readonly timestamp: number; readonly add: (aggregate: A | null) => A | null },
-  { sizeMs, openFromMs }: Record<'sizeMs' | 'openFromMs', number>,
+  sizeMs: number,
 ): void {
   const { timestamp } = record;
   const key = state.encodeKey(record.key);
@@ -60,7 +57,6 @@ function slide<K, A>(
   };
   /** Writes a window with the records of `base` and the new one. */
   const addTo = (startMs: number, base?: TimeEntry): void => {
-    if (startMs + sizeMs < openFromMs) return;
     const before = state.read(base?.value);
     const previous = base?.timeMs === startMs ? base.value : undefined;
     write(startMs, record.add(before.value), Math.max(timestamp, before.timestamp), previous);

@@ -5,6 +5,7 @@ import { placedLike } from '../steps/placement.ts';
 import { NAME_THE_STORE } from '../steps/tables.ts';
 import { pack, type Stamped, unstamp } from '../stores/layout.ts';
 import { StoreAccess } from '../stores/store-access.ts';
+import type { Grace } from '../stores/stored-time.ts';
 import {
   parseTimeKey,
   placedTimeKey,
@@ -27,11 +28,11 @@ type Span = Omit<Windowed<unknown>, 'key'>;
 export interface WindowShape<K> extends TimeStoreShape {
   /** Everything that stored entries depend on. */
   readonly layout: string;
+  readonly grace: Grace;
+  /** A window has closed when stream time is this far past its end. */
   readonly closeDelayMs: number;
   /** How far the timestamp of a result can be before the end of its window. */
   readonly windowMs: number;
-  /** Whether a window takes records at its end. */
-  readonly includesEnd: boolean;
   codec(key: Codec<K>): WindowedCodec<K>;
   placeOf(window: Span): Omit<TimeKey, 'key'>;
   windowAt(place: Omit<TimeKey, 'key'>): Span;
@@ -51,7 +52,8 @@ export interface WindowState<K, A> {
   readonly read: (stamped: Uint8Array | undefined) => Stamped<A | null>;
   readonly next: Receive<Windowed<K>, A | null>;
   readonly isOldNeeded: boolean;
-  readonly countLate: () => void;
+  /** Gives up a record that belongs to a closed window. It must then change none, or it would be partly counted. */
+  readonly dropLate: () => void;
 }
 
 /** What a kind of windows does in one task. Without `lookup`, the store is read. */
@@ -84,7 +86,7 @@ export function windowedTable<K, V, A>(
   let isOldNeeded = false;
   const lookups = perTask((): { find: (key: Windowed<K>) => Stamped<A | null> } => ({ find: () => ABSENT }));
   let isClosing = isCarried(flow.time);
-  const timeOf = perTask((task) => new StepTime(task, name, flow.time));
+  const timeOf = perTask((task) => new StepTime(task, name, flow.time, shape.grace));
   const step = { kind, stores: [spec], time: isClosing ? flow.time : undefined };
   const table = extend<K, V, Windowed<K>, A | null>(flow, step, (next, task) => {
     const streamTime = timeOf(task);
@@ -99,16 +101,14 @@ export function windowedTable<K, V, A>(
       read,
       next,
       isOldNeeded,
-      countLate: () => task.drop(name, 'late'),
+      dropLate: () => task.drop(name, 'late'),
     });
     lookups(task).find = lookup ?? ((key) => read(store.get({ key: encodeKey(key.key), ...shape.placeOf(key) })));
     return receive;
   });
   const time: FlowTime = {
     // A later step must not pass a window on that this one has not closed.
-    ...heldTime(flow.time, (task) =>
-      isClosing ? timeOf(task).value - (shape.includesEnd ? 1 : 0) : Number.POSITIVE_INFINITY,
-    ),
+    ...heldTime(flow.time, (task) => (isClosing ? timeOf(task).value : Number.POSITIVE_INFINITY)),
     windowMs: shape.windowMs,
     needClosing() {
       isClosing = true;

@@ -1,18 +1,20 @@
+import type { Grace } from '../stores/stored-time.ts';
 import { type Duration, durationMs } from '../topology/duration.ts';
 import { TopologyError } from '../topology-error.ts';
 
 /** The most hopping windows that one record updates. */
 const OVERLAP_MAX = 10_000;
+/** It outlasts the retries of a producer, and small differences between clocks. Final results wait as long. */
+const GRACE_MS_DEFAULT = 60_000;
 
 export interface WindowOptions {
-  /** How long a window still takes records after stream time has passed its end. Default 0. */
+  /** How long a window still takes records after stream time has passed its end. Default 1 minute. */
   readonly grace?: Duration | undefined;
   /** How much longer than needed the store keeps a closed window, for queries. Default 0. */
   readonly keep?: Duration | undefined;
 }
 
-interface Closing {
-  readonly graceMs: number;
+interface Closing extends Grace {
   readonly keepMs: number;
 }
 
@@ -59,6 +61,13 @@ export function sessions(gap: Duration, options: WindowOptions = {}): SessionWin
   return { kind: 'session', gapMs: durationMs('the gap of sessions', gap, 1), ...closingTimes(options) };
 }
 
-function closingTimes({ grace = 0, keep = 0 }: WindowOptions): Closing {
-  return { graceMs: durationMs('grace', grace), keepMs: durationMs('keep', keep) };
+function closingTimes({ grace, keep = 0 }: WindowOptions): Closing {
+  return { ...graceOf(grace), keepMs: durationMs('keep', keep) };
+}
+
+/** Checks the option `grace` of windows or of a join. */
+export function graceOf(grace: Duration | undefined): Grace {
+  if (grace === undefined) return { graceMs: GRACE_MS_DEFAULT, formerGraceMs: 0 };
+  const graceMs = durationMs('grace', grace);
+  return { graceMs, formerGraceMs: graceMs };
 }

@@ -38,11 +38,11 @@ function everything(builder: Builder, input: Stream<string | null, string>): voi
   };
   grouped.count().mapValues(String).to(OUT);
   grouped.aggregate(lists).toStream({ updates: 'latest' }).mapValues(String).to(OUT);
-  for (const windows of [tumbling(10), sliding(6), sessions(4)]) {
+  for (const windows of [tumbling(10, { grace: 0 }), sliding(6, { grace: 0 }), sessions(4, { grace: 0 })]) {
     const table = grouped.windowedBy(windows).aggregate({ ...lists, store: windows.kind });
     table.suppress().mapValues(String).toStream().map(named).to(OUT);
   }
-  input.outerJoin(builder.stream(RIGHT), pair, { within: 5 }).to(OUT);
+  input.outerJoin(builder.stream(RIGHT), pair, { within: 5, grace: 0 }).to(OUT);
   const last = keyValueStore('last', string(), string());
   input
     .process(
@@ -157,7 +157,7 @@ describe('bad records', () => {
     builder
       .stream(LEFT)
       .groupByKey()
-      .windowedBy(tumbling(10))
+      .windowedBy(tumbling(10, { grace: 0 }))
       .reduce(pair)
       .suppress()
       .mapValues(rejecting('x'))

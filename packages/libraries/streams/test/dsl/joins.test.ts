@@ -25,7 +25,7 @@ describe('joins', () => {
   test.each<[string, (builder: Builder) => { to(topic: typeof OUT): void }, string, string]>([
     [
       'streams',
-      (it) => it.stream(LEFT).join(it.stream(RIGHT), pair, { within: 5 }),
+      (it) => it.stream(LEFT).join(it.stream(RIGHT), pair, { within: 5, grace: 0 }),
       'k=a@10 k=b@10 >k=X@8 >k=Y@16 -=c@16',
       'k=aX@10 k=bX@10',
     ],
@@ -33,11 +33,11 @@ describe('joins', () => {
       'streams, left',
       (it) => it.stream(LEFT).leftJoin(it.stream(RIGHT), pair, { within: 5, grace: 1 }),
       'k=a@10 -=n@11 >j=X@16 >i=Y@17 k=late@1',
-      '-=n_@11 k=a_@10 k=late_@1',
+      '-=n_@11 k=a_@10',
     ],
     [
       'streams, outer',
-      (it) => it.stream(LEFT).outerJoin(it.stream(RIGHT), pair, { within: 5 }),
+      (it) => it.stream(LEFT).outerJoin(it.stream(RIGHT), pair, { within: 5, grace: 0 }),
       'k=a@1 >j=X@1 i=b@2 >i=Y@3 z=z@99',
       'i=bY@3 j=_X@1 k=a_@1',
     ],
@@ -100,12 +100,7 @@ describe('joins', () => {
     holds(events, (all) => {
       const options = { within: { before: 2, after: 7 }, grace: 30 };
       const driver = driverOf((builder) => builder.stream(LEFT)[kind](builder.stream(RIGHT), pair, options).to(OUT));
-      // A record that comes after its own window gets a result at once, which a later partner cannot take back.
-      const timely = all.filter((event, index) =>
-        all.slice(0, index).every(({ timestamp }) => timestamp <= event.timestamp + 2),
-      );
-      const input = kind === 'join' ? all : timely;
-      feed(driver, input, { hasRight: true });
+      feed(driver, all, { hasRight: true });
       play(driver, 'end=x@9999');
       const matches = (left: Event, right: Event): boolean =>
         !left.isRight &&
@@ -113,8 +108,8 @@ describe('joins', () => {
         left.key === right.key &&
         right.timestamp >= left.timestamp - 2 &&
         right.timestamp <= left.timestamp + 7;
-      const expected = input.flatMap((event) => {
-        const partners = input.filter((other) => matches(event, other) || matches(other, event));
+      const expected = all.flatMap((event) => {
+        const partners = all.filter((other) => matches(event, other) || matches(other, event));
         if (event.isRight) return partners.length === 0 && kind === 'outerJoin' ? [pair(null, event.value)] : [];
         if (partners.length === 0 && kind !== 'join') return [pair(event.value, null)];
         return partners.map((partner) => pair(event.value, partner.value));
@@ -179,7 +174,11 @@ describe('joins', () => {
   test('windowed tables are joined window by window', () => {
     const driver = driverOf((builder) => {
       const [left, right] = [LEFT, RIGHT].map((from) =>
-        builder.stream(from).groupByKey().windowedBy(tumbling(10)).reduce(pair),
+        builder
+          .stream(from)
+          .groupByKey()
+          .windowedBy(tumbling(10, { grace: 0 }))
+          .reduce(pair),
       );
       if (left && right)
         left.join(right, pair).withCodecs({ value: string() }).suppress().toStream().map(named).to(OUT);

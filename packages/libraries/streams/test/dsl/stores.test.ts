@@ -13,12 +13,13 @@ import {
   streams,
   string,
   tumbling,
+  type WindowOptions,
 } from '../../src/index.ts';
 import { MemoryStore } from '../../src/state/memory-store.ts';
 import { keyOfText } from '../../src/stores/key-samples.ts';
 import type { ByteEntry, KeyRange } from '../../src/task/byte-store.ts';
 import { NO_REPORT } from '../../src/task/time-report.ts';
-import { holds, LEFT, pair, RIGHT } from './scenario.ts';
+import { holds, LEFT, named, OUT, pair, RIGHT } from './scenario.ts';
 
 const hex = (data: Uint8Array | null): string => Buffer.from(data ?? []).toString('hex');
 
@@ -44,11 +45,11 @@ class CountingStore extends MemoryStore {
 }
 
 /** Runs the first subtopology on stores that the test can watch. */
-function bareTask(define: (builder: Builder) => unknown) {
+function bareTask(define: (builder: Builder) => unknown, kept?: ReadonlyMap<string, CountingStore>) {
   const builder = streams();
   define(builder);
   const subtopology = present(builder.build().subtopologies[0], 'a subtopology');
-  const stores = new Map(subtopology.stores.map(({ name }) => [name, new CountingStore()]));
+  const stores = kept ?? new Map(subtopology.stores.map(({ name }) => [name, new CountingStore()]));
   const sent: string[] = [];
   const task = subtopology.createTask({
     partition: 0,
@@ -59,12 +60,11 @@ function bareTask(define: (builder: Builder) => unknown) {
       nowMs: () => 0,
       horizonMs: () => Number.POSITIVE_INFINITY,
     },
-    keepsDropped: false,
     wallClockMs: () => 0,
     store: (name) => present(stores.get(name), name),
     send: (topic, { key, value }) => sent.push(`${topic.name} ${hex(key)} ${hex(value)}`),
     onBadRecord: ({ error }) => expect.unreachable(String(error)),
-    onDropped: ({ step }) => expect.unreachable(step),
+    onDropped: ({ step, reason }) => sent.push(`${reason} in ${step}`),
   });
   return {
     task,
@@ -92,8 +92,17 @@ describe('stores', () => {
   });
 
   test.each<[string, (builder: Builder) => unknown]>([
-    ['a join', (it) => it.stream(LEFT).outerJoin(it.stream(RIGHT), pair, { within: '1h' })],
-    ['a session', (it) => it.stream(LEFT).groupByKey().windowedBy(sessions('1h')).count().suppress()],
+    ['a join', (it) => it.stream(LEFT).outerJoin(it.stream(RIGHT), pair, { within: '1h', grace: 0 })],
+    [
+      'a session',
+      (it) =>
+        it
+          .stream(LEFT)
+          .groupByKey()
+          .windowedBy(sessions('1h', { grace: 0 }))
+          .count()
+          .suppress(),
+    ],
   ])('the work of %s for a record does not grow with the records of a hot key', (_name, define) => {
     const { process, work } = bareTask(define);
     for (let index = 0; index < 3_000; index++) process('hot', index);
@@ -102,7 +111,11 @@ describe('stores', () => {
 
   test('expiry deletes in bounded steps, and reads little else', () => {
     const { task, process, entries, work } = bareTask((builder) =>
-      builder.stream(LEFT).groupByKey().windowedBy(tumbling(10)).count(),
+      builder
+        .stream(LEFT)
+        .groupByKey()
+        .windowedBy(tumbling(10, { grace: 0 }))
+        .count(),
     );
     for (let index = 0; index < 2_500; index++) process(String(index), 5);
     task.flush();
@@ -117,27 +130,67 @@ describe('stores', () => {
     expect(work() - before).toBe(1);
   });
 
+  test.each([
+    ['an earlier grace', { grace: '20s' }, 16],
+    ['version 0.3.0', {}, 8],
+  ] as const)('a longer grace opens no window that %s has closed', (_name, longer, timeBytes) => {
+    const counting = (options: WindowOptions) => (builder: Builder) =>
+      builder
+        .stream(LEFT)
+        .groupByKey()
+        .windowedBy(tumbling(10, options))
+        .count({ store: 'counts' })
+        .suppress()
+        .toStream()
+        .map(named)
+        .mapValues(String)
+        .to(OUT);
+    const first = bareTask(counting({ grace: 0 }));
+    for (const timestamp of [5, 6, 25]) first.process('k', timestamp);
+    first.task.flush();
+    const timeKey = Uint8Array.of(0, 0);
+    for (const store of first.stores.values())
+      store.put(timeKey, present(store.get(timeKey), 'the time').slice(0, timeBytes));
+    const second = bareTask(counting(longer), first.stores);
+    second.task.flush();
+    const third = bareTask(counting(longer), first.stores);
+    for (const timestamp of [7, 26, 25_000, 50_000, 75_000]) third.process('k', timestamp);
+    const text = (line: string) => line.replace(/ ([\da-f]{2,})\b/g, (_, bytes) => ` ${Buffer.from(bytes, 'hex')}`);
+    expect([...first.sent, ...third.sent].map(text).slice(0, 3)).toEqual([
+      'out k[0,10] 2',
+      'late in counts',
+      'out k[20,30] 2',
+    ]);
+  });
+
   test('changelogs and internal topics keep their format', () => {
     const { task, process, entries, sent } = bareTask((builder) => {
       const input = builder.stream(LEFT);
-      input.groupByKey().windowedBy(tumbling(10)).count({ store: 'window' }).suppress({ store: 'held' });
-      input.groupByKey().windowedBy(sessions(10)).reduce(pair, { store: 'session' });
-      input.leftJoin(builder.stream(RIGHT), pair, { within: 5, name: 'join' });
+      input
+        .groupByKey()
+        .windowedBy(tumbling(10, { grace: 0 }))
+        .count({ store: 'window' })
+        .suppress({ store: 'held' });
+      input
+        .groupByKey()
+        .windowedBy(sessions(10, { grace: 0 }))
+        .reduce(pair, { store: 'session' });
+      input.leftJoin(builder.stream(RIGHT), pair, { within: 5, grace: 0, name: 'join' });
       input.toTable({ store: 'table' }).groupBy(String, string()).reduce({ add: pair, subtract: pair, store: 'group' });
     });
     process('k', 17);
     task.flush();
     expect([...entries(), ...sent]).toMatchInlineSnapshot(`
       [
-        "window 0000 0000000000000011",
+        "window 0000 00000000000000110000000000000012",
         "window 0001 000000000000000a",
         "window 01000000000000000100000000000000016b000000000000000a0000000000000000 00000000000000110000000000000001",
-        "held 0000 0000000000000011",
+        "held 0000 00000000000000110000000000000012",
         "held 0200000000000000146b000000000000000a 00000000000000110000000000000001",
-        "session 0000 0000000000000011",
+        "session 0000 00000000000000110000000000000012",
         "session 0001 0000000000000011",
         "session 01000000000000000000000000000000016b00000000000000110000000000000011 000000000000001176",
-        "join-left 0000 0000000000000011",
+        "join-left 0000 00000000000000110000000000000012",
         "join-left 0001 0000000000000011",
         "join-left 0002 0000000000000000",
         "join-left 01000000000000000100000000000000016b00000000000000110000000000000000 76",

@@ -56,12 +56,12 @@ describe('windows', () => {
     ],
     [
       'hopping',
-      hopping(10, { advance: 5 }),
+      hopping(10, { grace: 0, advance: 5 }),
       'k=a@3 k=b@10 k=c@7',
-      'k[0,10]=a@3 k[5,15]=b@10 k[10,20]=b@10 k[5,15]=bc@10',
+      'k[0,10]=a@3 k[5,15]=b@10 k[10,20]=b@10',
       1,
     ],
-    ['sliding', sliding(10), 'k=a@20 k=b@25 k=c@5', 'k[10,20]=a@20 k[21,31]=b@25 k[15,25]=ab@25', 1],
+    ['sliding', sliding(10, { grace: 0 }), 'k=a@20 k=b@25 k=c@5', 'k[10,20]=a@20 k[21,31]=b@25 k[15,25]=ab@25', 1],
     [
       'session',
       sessions(5, { grace: 9 }),
@@ -81,10 +81,12 @@ describe('windows', () => {
       const driver = collecting(hopping(10, { advance: 4, grace: 3 }), { isFinal });
       feed(driver, all);
       const nowAt = (index: number): number => Math.max(...all.slice(0, index + 1).map((it) => it.timestamp));
+      const firstStartOf = (timestamp: number): number => 4 * Math.max(0, Math.ceil((timestamp - 9) / 4));
       const expected: Record<string, string> = {};
       for (let start = 0; start + (isFinal ? 13 : 0) <= nowAt(all.length); start += 4) {
         const taken = all.filter(
-          ({ timestamp }, index) => timestamp >= start && timestamp < start + 10 && nowAt(index) < start + 13,
+          ({ timestamp }, index) =>
+            timestamp >= start && timestamp < start + 10 && nowAt(index) < firstStartOf(timestamp) + 13,
         );
         for (const { key } of taken)
           expected[`${key}[${start},${start + 10}]`] = textOf(taken.filter((it) => it.key === key));
@@ -149,15 +151,15 @@ describe('windows', () => {
   );
 
   test('a suppressed session comes once, without the sessions that it has merged', () => {
-    const driver = collecting(sessions(5), { isFinal: true });
-    play(driver, 'k=a@1 k=b@4 j=c@8');
+    const driver = collecting(sessions(5, { grace: 0 }), { isFinal: true });
+    play(driver, 'k=a@1 k=b@4 j=c@9');
     expect(output(driver)).toBe('');
-    play(driver, 'j=d@9');
+    play(driver, 'j=d@10');
     expect(output(driver)).toBe('k[1,4]=ab@4');
   });
 
   test('queries find the windows that overlap a time, until they expire', () => {
-    const driver = collecting(tumbling(10, { keep: 100 }));
+    const driver = collecting(tumbling(10, { grace: 0, keep: 100 }));
     play(driver, 'k=a@5 k=b@25 j=c@35 k=d@45 k=e@95');
     const starts = (range: object) =>
       driver.store('lists', { key: 'k', ...range }).map(({ window }) => window?.startMs);
@@ -179,9 +181,18 @@ describe('windows', () => {
     expect(() => time.decode(Uint8Array.of(1))).toThrow('at least 8 bytes');
 
     const counts = topic('counts', time, int64());
-    const driver = driverOf((builder) => builder.stream(LEFT).groupByKey().windowedBy(tumbling(2)).count().to(counts), {
-      partitions: 7,
-    });
+    const driver = driverOf(
+      (builder) =>
+        builder
+          .stream(LEFT)
+          .groupByKey()
+          .windowedBy(tumbling(2, { grace: 0 }))
+          .count()
+          .to(counts),
+      {
+        partitions: 7,
+      },
+    );
     play(driver, 'k=a@0 k=a@2 k=a@4 k=a@6');
     expect(new Set(driver.read(counts).map(({ partition }) => partition)).size).toBe(1);
   });

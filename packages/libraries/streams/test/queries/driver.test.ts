@@ -111,7 +111,7 @@ describe('queries in the test driver', () => {
     const counts = builder
       .stream(LEFT)
       .groupByKey()
-      .windowedBy(tumbling(10, { keep: '1h' }))
+      .windowedBy(tumbling(10, { grace: 0, keep: '1h' }))
       .count();
     const [view, copy] = [counts.mapValues(String), counts.materialize({ store: 'copy' })];
     const global = builder.globalTable(OUT);

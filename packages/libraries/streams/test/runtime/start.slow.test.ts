@@ -78,7 +78,6 @@ describe('an edited topology', () => {
 describe('topics', () => {
   test('that are missing, not co-partitioned, or not compacted are rejected', async () => {
     const { run, admin, cluster } = await stage();
-    await expect(run(counting(), { droppedTopic: 'nowhere' })).rejects.toThrow('topic nowhere does not exist');
     await expect(run(counting(), { deadLetterTopic: 'words' })).rejects.toThrow('topic words is a source');
     await cluster.createTopic('three', { partitions: 3 });
     const join = streams();

@@ -74,7 +74,7 @@ function rollUp(counts: Table<Windowed<string>, bigint>): void {
     counts
       .toStream()
       .groupBy(() => 'all', string())
-      .windowedBy(tumbling(20))
+      .windowedBy(tumbling(20, { grace: 0 }))
       .reduce((sum, each) => (sum ?? 0n) + (each ?? 0n), { store: 'sums' })
       .suppress()
       .mapValues((sum) => sum ?? 0n),
@@ -83,7 +83,7 @@ function rollUp(counts: Table<Windowed<string>, bigint>): void {
 
 export const CASES: Readonly<Record<string, Case>> = {
   tumbling: {
-    define: (it) => write(count(read(it), tumbling(10))),
+    define: (it) => write(count(read(it), tumbling(10, { grace: 0 }))),
     expected: (inputs) => tumbled(inputs, 10),
   },
   'late records': {
@@ -96,7 +96,7 @@ export const CASES: Readonly<Record<string, Case>> = {
       const others = read(it).process<string | null, string>((context) => (value, key) => {
         if (context.partition !== 0) context.forward(key, value);
       });
-      write(count(others, tumbling(10)));
+      write(count(others, tumbling(10, { grace: 0 })));
     },
     expected: (inputs) =>
       tumbled(
@@ -105,11 +105,18 @@ export const CASES: Readonly<Record<string, Case>> = {
       ),
   },
   'suppressed windows in a chain': {
-    define: (it) => rollUp(count(read(it), tumbling(10))),
+    define: (it) => rollUp(count(read(it), tumbling(10, { grace: 0 }))),
     expected: (inputs) => tumbled(inputs, 20, () => 'all'),
   },
   'suppressed windows before a repartition': {
-    define: (it) => rollUp(read(it).groupByKey().windowedBy(tumbling(10)).count().suppress()),
+    define: (it) =>
+      rollUp(
+        read(it)
+          .groupByKey()
+          .windowedBy(tumbling(10, { grace: 0 }))
+          .count()
+          .suppress(),
+      ),
     expected: (inputs) => tumbled(inputs, 20, () => 'all'),
   },
   'updates that wait for a commit': {
@@ -118,7 +125,7 @@ export const CASES: Readonly<Record<string, Case>> = {
       write(
         count(
           rows.filter((value) => value !== null),
-          tumbling(10),
+          tumbling(10, { grace: 0 }),
         ),
       );
     },
@@ -126,11 +133,11 @@ export const CASES: Readonly<Record<string, Case>> = {
   },
   merge: {
     isJoin: true,
-    define: (it) => write(count(read(it).merge(read(it, RIGHT)), tumbling(10))),
+    define: (it) => write(count(read(it).merge(read(it, RIGHT)), tumbling(10, { grace: 0 }))),
     expected: (inputs) => tumbled(inputs, 10),
   },
   sessions: {
-    define: (it) => write(count(read(it), sessions(4))),
+    define: (it) => write(count(read(it), sessions(4, { grace: 0 }))),
     expected(inputs) {
       const runs: { group: string; times: number[] }[] = [];
       for (const { value, timestamp } of inputs.toSorted((a, b) => a.timestamp - b.timestamp)) {
@@ -142,7 +149,7 @@ export const CASES: Readonly<Record<string, Case>> = {
     },
   },
   sliding: {
-    define: (it) => write(count(read(it), sliding(8))),
+    define: (it) => write(count(read(it), sliding(8, { grace: 0 }))),
     expected(inputs) {
       const lines = inputs.flatMap(({ value, timestamp }) =>
         [Math.max(0, timestamp - 8), timestamp + 1].flatMap((start) => {
@@ -160,7 +167,7 @@ export const CASES: Readonly<Record<string, Case>> = {
     define: (it) => {
       const byGroup = (from: typeof LEFT) => read(it, from).selectKey(groupOf).withCodecs({ key: string() });
       byGroup(LEFT)
-        .outerJoin(byGroup(RIGHT), pair, { within: { before: 0, after: 3 } })
+        .outerJoin(byGroup(RIGHT), pair, { within: { before: 0, after: 3 }, grace: 0 })
         .to(OUT);
     },
     expected(inputs) {

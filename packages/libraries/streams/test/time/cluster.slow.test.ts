@@ -1,4 +1,5 @@
-import { present, utf8Decode } from '@moldau/base';
+import { present } from '@moldau/base';
+import { deadLetterFacts } from '@moldau/records';
 import { describe, expect, test } from 'vitest';
 import {
   type Application,
@@ -27,7 +28,7 @@ function windowing({ isFinal = false, isRegrouped = true } = {}): Builder {
   const builder = streams();
   const words = builder.stream(WORDS, { partitioner: 'custom' });
   const grouped = isRegrouped ? words.groupBy((word) => word, string()) : words.groupByKey();
-  const counts = grouped.windowedBy(tumbling('5m')).count({ store: 'counts' });
+  const counts = grouped.windowedBy(tumbling('5m', { grace: 0 })).count({ store: 'counts' });
   (isFinal ? counts.suppress() : counts)
     .toStream()
     .selectKey((_, { key, startMs }) => `${key}${(startMs - BASE_MS) / 60_000}`)
@@ -94,7 +95,7 @@ describe('event time on a cluster', () => {
     builder
       .stream(orders)
       .groupBy((order) => order.user, string())
-      .windowedBy(tumbling('2s'))
+      .windowedBy(tumbling('2s', { grace: 0 }))
       .aggregate({ value: json<number>(), initial: () => 0, add: (total, { cents }) => total + cents })
       .toStream()
       .map((cents, { key, startMs: atMs }) => [`${key}${atMs}`, BigInt(cents ?? 0)])
@@ -139,16 +140,19 @@ describe('event time on a cluster', () => {
     const on = await stage();
     await send(on, 0, HOUR_MS, 1, 2, 3);
     const dropped = on.watch('other', string());
-    const options = { droppedTopic: 'other' };
+    const options = { deadLetterTopic: 'other' };
     const first = await on.run(windowing(), options);
-    await until(() => dropped).toMatchObject(
-      [1, 2, 3].map((atMs) => ({ key: 'a', value: 'a', timestamp: BASE_MS + atMs })),
+    await until(() =>
+      dropped.map(({ key, value, headers }) => ({ key, value, ...deadLetterFacts(headers) })),
+    ).toMatchObject(
+      [1, 2, 3].map((atMs) => ({
+        key: 'a',
+        value: 'a',
+        timestamp: `${BASE_MS + atMs}`,
+        dropped: 'late',
+        step: 'counts',
+      })),
     );
-    const headers = dropped[0]?.headers.map(({ name, value }) => [name, value && utf8Decode(value)]);
-    expect(Object.fromEntries(headers ?? [])).toMatchObject({
-      '__streams.dropped.reason': 'late',
-      '__streams.dropped.step': 'counts',
-    });
     await send(on, 0, 4);
     await until(() => dropped).toHaveLength(4);
     expect(on.logged('streams.records_dropped')).toMatchObject([{ step: 'counts', reason: 'late' }]);
@@ -178,7 +182,10 @@ describe('event time on a cluster', () => {
     await on.producer.flush();
     const builder = streams();
     const words = builder.stream(WORDS).filter((word) => word !== '');
-    words.groupBy(String, string()).windowedBy(tumbling('5m')).count({ store: 'counts' });
+    words
+      .groupBy(String, string())
+      .windowedBy(tumbling('5m', { grace: 0 }))
+      .count({ store: 'counts' });
     const app = await on.run(builder, { quietAfterMs: 20 });
     await until(async () => {
       const commits = await on.admin.listGroupOffsets('app');

@@ -15,7 +15,7 @@ type Texts = Stream<string | null, string>;
 const regrouped = (stream: Texts) => stream.groupBy(() => 'all', string());
 const finalCounts = <V>(grouped: GroupedStream<string, V>): void =>
   grouped
-    .windowedBy(tumbling(10))
+    .windowedBy(tumbling(10, { grace: 0 }))
     .count({ store: 'counts' })
     .suppress()
     .mapValues(String)
@@ -61,7 +61,12 @@ describe('event time in the test driver', () => {
 
   test('windows that no step waits for stay open in a quiet partition', () => {
     const driver = driverOf(
-      (builder) => builder.stream(LEFT, { partitioner: 'custom' }).groupByKey().windowedBy(tumbling(10)).count(),
+      (builder) =>
+        builder
+          .stream(LEFT, { partitioner: 'custom' })
+          .groupByKey()
+          .windowedBy(tumbling(10, { grace: 0 }))
+          .count(),
       {
         partitions: 2,
       },
@@ -75,7 +80,10 @@ describe('event time in the test driver', () => {
   test('the wall clock closes the last window, and passes on a record without a partner', () => {
     const options = { quietAfterMs: 1, wallClockDelayMs: 50 };
     const windows = driverOf((builder) => finalCounts(regrouped(builder.stream(LEFT))), options);
-    const join = driverOf((it) => it.stream(LEFT).leftJoin(it.stream(RIGHT), pair, { within: 6 }).to(OUT), options);
+    const join = driverOf(
+      (it) => it.stream(LEFT).leftJoin(it.stream(RIGHT), pair, { within: 6, grace: 0 }).to(OUT),
+      options,
+    );
     const outputs = [windows, join].flatMap((driver) => {
       play(driver, 'k=a@3');
       return [59, 1].map((stepMs) => {
@@ -92,7 +100,7 @@ describe('event time in the test driver', () => {
         builder
           .stream(LEFT)
           .groupBy(String, string())
-          .windowedBy(tumbling(5))
+          .windowedBy(tumbling(5, { grace: 0 }))
           .count()
           .suppress()
           .toStream()
@@ -109,7 +117,12 @@ describe('event time in the test driver', () => {
 
   test('the header of a record that is out of order reaches no output', () => {
     const driver = driverOf((builder) =>
-      regrouped(builder.stream(LEFT)).windowedBy(tumbling(10)).reduce(pair).toStream().map(named).to(OUT),
+      regrouped(builder.stream(LEFT))
+        .windowedBy(tumbling(10, { grace: 0 }))
+        .reduce(pair)
+        .toStream()
+        .map(named)
+        .to(OUT),
     );
     play(driver, 'k=a@5 k=b@4');
     expect(driver.read(OUT).map(({ headers }) => headers)).toEqual([[], []]);

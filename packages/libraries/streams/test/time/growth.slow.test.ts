@@ -11,7 +11,7 @@ function countingByMinute() {
   builder
     .stream(WORDS)
     .groupBy((value) => value, string())
-    .windowedBy(tumbling('1m'))
+    .windowedBy(tumbling('1m', { grace: 0 }))
     .count({ store: 'counts' })
     .suppress()
     .toStream()

@@ -1,22 +1,25 @@
+import { deadLetterFacts } from '@moldau/records';
 import { expect, test } from 'vitest';
 import { streams, string } from '../../src/index.ts';
-import { copyOfDropped } from '../../src/runtime/dropped-records.ts';
+import { letterOfDropped } from '../../src/runtime/dropped-records.ts';
 import { stage, until, WORDS } from '../runtime/stage.ts';
 
 const NOW_MS = 1_800_000_000_000;
 
 test.each([
-  ['1965', -157_766_400_000, undefined],
-  ['none', -1, -1],
-  ['seconds', NOW_MS / 1000, NOW_MS / 1000],
-  ['the present', NOW_MS, NOW_MS],
-  ['microseconds', NOW_MS * 1000, undefined],
-  ['nanoseconds', NOW_MS * 1_000_000, undefined],
+  ['1965', -157_766_400_000],
+  ['none', -1],
+  ['seconds', NOW_MS / 1000],
+  ['the present', NOW_MS],
+  ['microseconds', NOW_MS * 1000],
+  ['nanoseconds', NOW_MS * 1_000_000],
 ])(
-  'odd timestamps: the copy of a dropped record has its timestamp only if a topic accepts it: %s',
-  (_, timestamp, expected) => {
+  'odd timestamps: a dead letter has that of its record only in a header, so that a topic accepts it: %s',
+  (_, timestamp) => {
     const input = { topic: 't', partition: 0, offset: 0n, timestamp, key: null, value: null, headers: [] };
-    expect(copyOfDropped({ input, step: 'window', reason: 'late' }, NOW_MS).timestamp).toBe(expected);
+    const letter = letterOfDropped({ input, step: 'window', reason: 'late', isLetter: true }, 'app');
+    expect(letter).not.toHaveProperty('timestamp');
+    expect(deadLetterFacts(letter.headers).timestamp).toBe(`${timestamp}`);
   },
 );
 

@@ -20,7 +20,7 @@ test.each([
   builder
     .stream(IN, { partitioner: 'custom' })
     .groupByKey()
-    .windowedBy(tumbling('1m'))
+    .windowedBy(tumbling('1m', { grace: 0 }))
     .count({ store: 'counts' })
     .suppress()
     .toStream()
@@ -80,7 +80,7 @@ test.each([
     const builder = streams();
     builder
       .stream(LEFT)
-      .leftJoin(builder.stream(IN), (_, right) => (right === null ? 0n : 1n), { within: '1s', name: 'pairs' })
+      .leftJoin(builder.stream(IN), (_, right) => (right === null ? 0n : 1n), { within: '1s', grace: 0, name: 'pairs' })
       .to(COUNTS);
     const app = await on.run(builder, { ...QUICK, ...(outage === 'new' && { quietAfterMs: 5_000 }) });
     await until(() => app.state).toBe('running');

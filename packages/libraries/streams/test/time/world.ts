@@ -115,7 +115,6 @@ export class World {
         nowMs: () => this.#nowMs,
         horizonMs: () => Number.POSITIVE_INFINITY,
       },
-      keepsDropped: false,
       wallClockMs: () => this.#nowMs,
       store: (name) => present(stores.get(name), name),
       send: ({ name }, output) => {

@@ -232,6 +232,10 @@ async function preview(context: Context, found: Letters, options: ResendOptions)
         throw usageError(
           `the letters${facts.group ? ` of ${facts.group}` : ''} are the input of a source connector, and come from no topic: name one with --to, discard them, or choose others with --group`,
         );
+      if (facts.dropped !== undefined && options.to === undefined)
+        throw usageError(
+          `${facts.group} has processed these records, and only its step ${facts.step} has dropped them (${facts.dropped}). Its other steps would count them twice, and a closed window stays closed: send them elsewhere with --to, discard them, or choose others with --search`,
+        );
       if (!targets.has(topic)) targets.set(topic, await describeTarget(admin, topic, context.call));
       const own = {
         ...destinationOf(letter, targets, options),
