@@ -37,9 +37,11 @@ export function mirroredAcls(acl: Acl, link: MirrorLink): Acl[] {
   if (resourceType === 'transactional-id') return [acl];
   const patterns = resourceType === 'topic' ? link.topics : resourceType === 'group' ? link.groups : [];
   const excluded = resourceType === 'topic' ? link.excludedTopics : link.excludedGroups;
-  return patterns.flatMap((pattern): Acl[] => {
-    const names = commonNames(resourcesOf(acl), namesOf(pattern));
-    if (names === undefined) return [];
+  const common = patterns.flatMap((pattern) => commonNames(resourcesOf(acl), namesOf(pattern)) ?? []);
+  const prefixes = common.filter(({ isPrefix }) => isPrefix);
+  return common.flatMap((names): Acl[] => {
+    // Where patterns overlap, the narrower grant would outlive the revocation of the wider one.
+    if (isGrant(acl) && prefixes.some((wide) => includes(wide, names) && !includes(names, wide))) return [];
     // A denial stays, because a grant for a wider prefix also covers the excluded names.
     if (isGrant(acl) && isWithin(names, excluded)) return [];
     if (names.name === '') return [acl];
@@ -57,12 +59,12 @@ export function movedAcls(link: MirrorLink): (acl: StoredAcl) => boolean {
 }
 
 /** Whether the ACL is a grant on more than one name, so that a failover in steps can move only some of them. */
-export function isWideGrant(acl: Acl): boolean {
+export function isWideGrant(acl: StoredAcl): boolean {
   return isGrant(acl) && resourcesOf(acl).isPrefix;
 }
 
 /** Whether the ACL applies to a topic or a group that has moved. */
-export function coversMoved(acl: Acl, link: MirrorLink): boolean {
+export function coversMoved(acl: StoredAcl, link: MirrorLink): boolean {
   const moved = acl.resourceType === 'topic' ? movedTopics(link) : acl.resourceType === 'group' ? link.movedGroups : [];
   return [...moved].some((pattern) => commonNames(resourcesOf(acl), namesOf(pattern)) !== undefined);
 }
@@ -111,7 +113,7 @@ function isWithin(names: Names, patterns: readonly string[]): boolean {
   return patterns.some((pattern) => includes(namesOf(pattern), names));
 }
 
-function resourcesOf({ resourceName, patternType }: StoredAcl): Names {
+export function resourcesOf({ resourceName, patternType }: StoredAcl): Names {
   const isAll = patternType === 'literal' && resourceName === ACL_WILDCARD;
   return { name: isAll ? '' : resourceName, isPrefix: isAll || patternType === 'prefixed' };
 }

@@ -18,6 +18,7 @@ import {
   movedAcls,
   wantedAcls,
 } from './acl-plan.ts';
+import { givenBy, successorsAmong } from './acl-twins.ts';
 import { AclUpdate, OWNED, ownedAcls } from './acl-update.ts';
 import { withoutAdministrators } from './administrators.ts';
 import { namesTeam, planTeamDenials, teamDifferences } from './team-plan.ts';
@@ -30,6 +31,7 @@ import {
   withheldEntry,
   withheldProblems,
   withhold,
+  withholdToo,
 } from './withheld-rights.ts';
 
 export const ACL_SYNC: StateSync = {
@@ -49,9 +51,10 @@ export const ACL_SYNC: StateSync = {
   async removed({ source, target }, { link, oldStore }, call) {
     const listed = byKey(link.copiesAcls ? ownedAcls(oldStore, link.name) : []);
     if (listed.size === 0) return [];
-    const held = heldAcls((await aclsOf(source, call)) ?? [], link);
+    const ofSource = (await aclsOf(source, call)) ?? [];
+    const [held, isGiven] = [heldAcls(ofSource, link), givenBy(ofSource)];
     const lost = ((await aclsOf(target, call)) ?? []).filter(
-      (acl) => listed.has(aclKey(acl)) && !held.has(aclKey(acl)),
+      (acl) => listed.has(aclKey(acl)) && !held.has(aclKey(acl)) && !isGiven(acl),
     );
     const grants = await withoutAdministrators(target, lost.filter(isGrant), call);
     return [...lost.filter((acl) => !isGrant(acl)), ...grants].map((acl) => `"${aclText(acl)}"`);
@@ -85,7 +88,7 @@ async function syncAcls(clusters: Clusters, round: SyncRound, call: Call): Promi
 /**
  * Creates the ACLs of the source, and deletes those that it no longer has: the grants of single users, and all that the link
  * has created. An ACL that the target rejects does not hold up the others, except that a denial holds up the grants which
- * it limits.
+ * it limits. A round can end after any request, so the former twins of a grant go before their successors come.
  *
  * @throws MoldauError
  */
@@ -95,23 +98,21 @@ async function copyAcls(clusters: Clusters, round: ItemRound<MirroredAcls>, call
   const found = await round.read(readAcls(clusters, round, call));
   if (found === undefined) return [];
   const { acls, wanted, wantedDenials, standIns, ineffective, existing } = found;
-  const delivered = deliveredGrants(round);
   const update = new AclUpdate({ target, round, call }, existing);
   // Denials are created first and deleted last, so that no step allows what neither state does.
   const denials = [...(await update.ensure([...wantedDenials, ...standIns])), ...ineffective];
   const owned = byKey(ownedAcls(store, link.name));
-  const held = byKey([
-    ...existing,
-    ...wantedAcls(
-      existing.filter((acl) => !owned.has(aclKey(acl))),
-      link,
-    ),
-  ]);
-  const lacking = [...byKey(wanted).values()].filter((acl) => !held.has(aclKey(acl)));
-  const withheld = byKey([
-    ...(await withheldAmong(round, { kind: 'ACLs', lacking, keyOf: aclKey })),
-    ...lacking.filter((acl) => delivered.has(aclKey(acl)) && coversMoved(acl, link)),
-  ]);
+  const wantedByKey = byKey(wanted);
+  const isUnwanted = (acl: StoredAcl): boolean => !wantedByKey.has(aclKey(acl));
+  const present = byKey(existing);
+  const isOwn = givenBy(existing.filter((acl) => isUnwanted(acl) && !owned.has(aclKey(acl))));
+  const isHeld = (acl: StoredAcl): boolean => present.has(aclKey(acl)) || isOwn(acl);
+  const isMoved = movedAcls(link);
+  // The source still gives these, but in another form: the patterns of the link have changed.
+  const former = [...owned.values()]
+    .filter((acl) => isGrant(acl) && isUnwanted(acl) && !isMoved(acl))
+    .filter(givenBy(acls));
+  const withheld = byKey(await withheldGrants(round, { wanted, former, existing, isHeld }));
   const grants = wanted.filter((acl) => isGrant(acl) && !withheld.has(aclKey(acl)));
   const limited = byKey(
     limitedGrants(
@@ -121,26 +122,29 @@ async function copyAcls(clusters: Clusters, round: ItemRound<MirroredAcls>, call
   );
   const free = grants.filter((acl) => !limited.has(aclKey(acl)));
   // A narrowed twin of a wider grant of the target would outlive it, so it is only recorded.
-  const common = free.filter((acl) => held.has(aclKey(acl)));
+  const common = free.filter(isHeld);
   // The source must not lock out the copier or an operator, who may also rely on a grant for a team or for all.
   const personal = common.filter((acl) => !owned.has(aclKey(acl)) && acl.principal !== ALL_USERS && !namesTeam(acl));
   const adopted = await withoutAdministrators(target, personal, call);
   await update.record([...common.filter((acl) => owned.has(aclKey(acl))), ...adopted, ...withheld.values()]);
+  const missing = grants.filter((acl) => !isHeld(acl));
+  await update.makeWay({ former, successors: successorsAmong(missing, former) });
   const uncopied = [
     ...denials,
-    ...(await update.ensure(free.filter((acl) => !held.has(aclKey(acl))))),
+    ...(await update.ensure(free.filter((acl) => !isHeld(acl)))),
     ...Array.from(limited.values(), (acl) => ({ acl, why: 'A denial that limits it is not copied. Fix that one.' })),
   ];
   const placeholders = await update.ensure(uncopied.map(({ acl }) => placeholderFor(acl)));
   // A failback needs these records, also of those that the target has revoked since.
-  await update.record([...owned.values()].filter(movedAcls(link)));
+  await update.record([...owned.values()].filter(isMoved));
   const absent = byKey(uncopied.map(({ acl }) => acl));
   const wide = byKey(wanted.filter((acl) => isWideGrant(acl) && !absent.has(aclKey(acl))));
   // A deletion that is still on its way must not pass for a revocation in the target.
-  const fresh = [...wide.keys()].filter((key) => !delivered.has(key) && !withheld.has(key));
+  const delivered = deliveredGrants(round);
+  const fresh = [...wide].filter(([key]) => !delivered.has(key) && !withheld.has(key));
   if (fresh.length > 0) {
-    const granted = heldAcls(await update.fencedAcls(), link);
-    for (const key of fresh) if (!granted.has(key)) wide.delete(key);
+    const isGranted = givenBy(await update.fencedAcls());
+    for (const [key, acl] of fresh) if (!isGranted(acl)) wide.delete(key);
   }
   await noteDelivered(round, [...wide.keys()]);
   await update.deleteOthers();
@@ -161,6 +165,32 @@ async function copyAcls(clusters: Clusters, round: ItemRound<MirroredAcls>, call
         .map((acl) => `"${aclText(acl)}"`),
     ),
   ];
+}
+
+interface Compared {
+  readonly wanted: readonly Acl[];
+  readonly former: readonly StoredAcl[];
+  readonly existing: readonly Acl[];
+  readonly isHeld: (acl: StoredAcl) => boolean;
+}
+
+/** Returns the wanted grants that the target has revoked while it was in use, also in a former form. @throws MoldauError */
+async function withheldGrants(round: ItemRound<MirroredAcls>, compared: Compared): Promise<Acl[]> {
+  const { link } = round;
+  const { wanted, former, existing, isHeld } = compared;
+  const delivered = deliveredGrants(round);
+  const lacking = lackingGrants([...byKey([...wanted, ...former]).values()], { existing, link });
+  const revoked = byKey([
+    ...(await withheldAmong(round, { kind: 'ACLs', lacking, keyOf: aclKey })),
+    ...lacking.filter((acl) => delivered.has(aclKey(acl)) && coversMoved(acl, link) && !isHeld(acl)),
+  ]);
+  const isRevoked = (acl: StoredAcl): boolean => revoked.has(aclKey(acl));
+  const successors = successorsAmong(
+    wanted.filter((acl) => !isHeld(acl)),
+    former.filter(isRevoked),
+  );
+  await withholdToo(round, { kind: 'ACLs', keys: successors.map(aclKey) });
+  return [...wanted.filter(isRevoked), ...successors];
 }
 
 /** Returns undefined if the round has nothing to do. @throws MoldauError */

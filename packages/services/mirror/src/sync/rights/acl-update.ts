@@ -1,6 +1,6 @@
 import { type Acl, type Client, PartialFailureError } from '@moldau/client';
 import { createAcls, deleteAcls, partsOf } from '@moldau/client/parts';
-import { aclKey, aclProblem } from '@moldau/metadata';
+import { aclKey, aclProblem, placeholderFor } from '@moldau/metadata';
 import { MirroredAcls, type Acl as StoredAcl } from '@moldau/proto';
 import { type Call, inParts } from '../../cluster/call.ts';
 import type { LinkStore } from '../../link/link-store.ts';
@@ -18,6 +18,11 @@ export const OWNED: ItemList<MirroredAcls> = { kind: 'acls', codec: MirroredAcls
 interface Uncopied {
   readonly acl: Acl;
   readonly why: string;
+}
+
+interface Succession {
+  readonly former: readonly StoredAcl[];
+  readonly successors: readonly Acl[];
 }
 
 interface UpdateContext {
@@ -74,20 +79,35 @@ export class AclUpdate {
     if (this.#owned.size > ownedBefore) await this.#context.round.put(OWNED, { acls: [...this.#owned.values()] });
   }
 
+  /**
+   * Deletes grants before their successors are created. Placeholders keep the names closed until {@link deleteOthers}.
+   *
+   * @throws MoldauError
+   */
+  async makeWay({ former, successors }: Succession): Promise<void> {
+    const placeholders = successors.map(placeholderFor).filter((acl) => !this.#kept.has(aclKey(acl)));
+    await this.ensure(placeholders);
+    for (const acl of placeholders) this.#kept.delete(aclKey(acl));
+    await this.#drop(former.map(aclKey));
+  }
+
   /** Deletes the link's ACLs that this round has not named, grants first. @throws MoldauError */
   async deleteOthers(): Promise<void> {
+    await this.#drop([...this.#owned.keys()].filter((key) => !this.#kept.has(key)));
+  }
+
+  async #drop(keys: readonly string[]): Promise<void> {
     const { round } = this.#context;
-    const others = [...this.#owned.keys()].filter((key) => !this.#kept.has(key));
-    if (others.length === 0) return;
+    if (keys.length === 0) return;
     const existing = byKey(await this.fencedAcls());
-    const revoked = others.flatMap((key) => existing.get(key) ?? []);
+    const revoked = keys.flatMap((key) => existing.get(key) ?? []);
     for (const permission of ['allow', 'deny'])
       for (const part of inParts(
         revoked.filter((acl) => acl.permission === permission),
         ACLS_PER_CALL,
       ))
         await this.#delete(part);
-    for (const key of others) this.#owned.delete(key);
+    for (const key of keys) this.#owned.delete(key);
     await round.put(OWNED, { acls: [...this.#owned.values()] });
   }
 
@@ -112,8 +132,10 @@ export class AclUpdate {
   async #delete(acls: readonly Acl[]): Promise<void> {
     const { target, round } = this.#context;
     const guarded = await round.callToRemove();
+    const deleted = byKey(acls);
+    const keys = [...deliveredGrants(round)].filter((key) => !deleted.has(key));
     // A running round may have seen these grants, and must not note them as delivered. A later one fences this call.
-    if (acls.some(isWideGrant)) await round.put(DELIVERED, { keys: [...deliveredGrants(round)] });
+    if (acls.some(isWideGrant)) await round.put(DELIVERED, { keys });
     await deleteAcls(partsOf(target), acls, guarded);
   }
 

@@ -31,6 +31,15 @@ export async function withheldAmong<Right>(
   return withheld;
 }
 
+export async function withholdToo(
+  { link, store, put }: UndisturbedRound,
+  { kind, keys }: { readonly kind: Kind; readonly keys: readonly string[] },
+): Promise<void> {
+  const stored = store.get(withheldEntry(kind), link.name)?.keys ?? [];
+  const all = new Set([...stored, ...keys]);
+  if (all.size > stored.length) await put(withheldEntry(kind), { keys: [...all] });
+}
+
 /**
  * Returns the keys of the wide grants that the target has had. Once one of a grant's names has moved, the target may revoke
  * it too. The record of what follows the source cannot show that, because it is written before a grant is created.
