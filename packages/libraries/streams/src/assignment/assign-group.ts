@@ -65,11 +65,12 @@ export function assignGroup(
   const hosts = results.flatMap(({ queryAddress, active, standbys }) =>
     queryAddress === undefined ? [] : [{ queryAddress, active, standbys }],
   );
+  const maySort = reports.every(({ report }) => report.canSort);
   for (const { member } of reports) shares.set(member.memberId, idle({ isOutdated: true }));
   for (const { member, active, standbys, warmUps } of results) {
     shares.set(member.memberId, {
       partitions: active.flatMap((task) => partitions.get(task) ?? []),
-      userData: encodeUserData({ standbys, warmUps, hosts }),
+      userData: encodeUserData({ standbys, warmUps, hosts, maySort }),
     });
   }
   return shares;

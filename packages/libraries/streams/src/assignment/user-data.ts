@@ -24,6 +24,8 @@ export interface Report {
   readonly layout: readonly TaskLayout[];
   readonly caughtUp: readonly string[];
   readonly offsets: readonly (readonly [task: string, offset: number])[];
+  /** Missing in 0.3.0, which would process again what a sorting task has done beyond its committed offset. */
+  readonly canSort?: boolean | undefined;
 }
 
 /** The tasks of an instance that answers queries. */
@@ -38,6 +40,8 @@ export interface Orders {
   readonly standbys: readonly string[];
   readonly warmUps: readonly string[];
   readonly hosts: readonly Host[];
+  /** Whether all members can sort. */
+  readonly maySort?: boolean | undefined;
   /** Whether it gets no tasks because another instance has a newer topology. */
   readonly isOutdated?: boolean | undefined;
   /** Why it must stop. */

@@ -22,7 +22,7 @@ export function joinStreamTable<K, L, R, Out>(
     ? checkPlacement(usable, name)
     : repartition(usable, name, { partitioner: partitionerTo(table, name) });
   input.graph.copartition([...input.origins, ...table.origins]);
-  const step = { kind: `${kindOf(joiners)}Table`, inputs: [table.outlet.step] };
+  const step = { kind: `${kindOf(joiners)}Table`, inputs: [table.outlet.step], tableTime: table.time };
   const joined = extend<K | null, L, K | null, Out>(input, step, (next, task) => {
     const read = table.lookup(task);
     return lookUpAndJoin(

@@ -161,6 +161,7 @@ export class Membership {
       layout,
       caughtUp,
       offsets,
+      canSort: true,
     });
   }
 

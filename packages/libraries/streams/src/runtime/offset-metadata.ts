@@ -1,15 +1,27 @@
-// The metadata of a committed offset is fields `name=<decimal>` with spaces between them. `streamTimeMs` comes first,
-// because it marks the text as ours. Other programs may have committed any other text.
+// The metadata of a committed offset is fields `name=<decimal>` with spaces between them. A place has several decimals,
+// with colons between them. `streamTimeMs` comes first, because it marks the text as ours. Other programs may have
+// committed any other text.
 
 import { STREAMS_OFFSET_PREFIX } from '@moldau/base';
 import type { HistoryMark } from '@moldau/client';
 import { OBEYS_ADDRESSES } from '@moldau/records';
 import { DROP_REASONS, type DropReason } from '../task/task.ts';
 import type { TimeReport } from '../task/time-report.ts';
+import type { Place } from '../time/place.ts';
 
 const PROGRESS_PREFIX = 'to.';
 const POSITION_PREFIX = 'at.';
+const SENT_PREFIX = 'sent.';
+const DONE_PREFIX = 'done.';
 const HISTORY_FIELDS = ['cleanOffset', 'currentAtMs', 'missedDeletionsAtMs', 'accepted'] as const;
+
+/** The records of a sorted topic that are processed, although they are not below the committed offset. */
+export interface Done {
+  /** They are below this offset. */
+  readonly end: number;
+  /** Their place and their offset `at` are not after these, or they have no place. */
+  readonly through: Place & { readonly at: number };
+}
 
 /** What a task commits with the offset of one source. */
 export interface OffsetMetadata extends TimeReport, HistoryMark {
@@ -22,6 +34,12 @@ export interface OffsetMetadata extends TimeReport, HistoryMark {
    * so they say nothing about the copies of a mirror, or a topic that was created again.
    */
   readonly positions: ReadonlyMap<string, number>;
+  /** Only if its records go to a sorted topic: a place that no further one is before. */
+  readonly next?: Place | undefined;
+  /** For one source of a task: the last place that it has sent to each sorted topic, by the tag of its name. */
+  readonly sent?: ReadonlyMap<string, Place>;
+  /** By the tag of this topic's id. */
+  readonly done?: ReadonlyMap<string, Done>;
   /** Records of this partition that steps have dropped. */
   readonly dropped: ReadonlyMap<DropReason, number>;
 }
@@ -32,6 +50,9 @@ export function encodeMetadata({
   setBackMs,
   progress,
   positions,
+  next,
+  sent = new Map(),
+  done = new Map(),
   dropped,
   ...history
 }: OffsetMetadata): string {
@@ -40,9 +61,29 @@ export function encodeMetadata({
   if (setBackMs > 0) text += ` setBackMs=${setBackMs}`;
   for (const [tag, progressMs] of progress) text += ` ${PROGRESS_PREFIX}${tag}=${progressMs}`;
   for (const [tag, offset] of positions) text += ` ${POSITION_PREFIX}${tag}=${offset}`;
+  if (next !== undefined) text += ` next=${textOf(next)}`;
+  for (const [tag, place] of sent) text += ` ${SENT_PREFIX}${tag}=${textOf(place)}`;
+  for (const [tag, { through, end }] of done) text += ` ${DONE_PREFIX}${tag}=${textOf(through)}:${through.at}:${end}`;
   for (const reason of DROP_REASONS) if (dropped.has(reason)) text += ` ${reason}=${dropped.get(reason)}`;
   for (const name of HISTORY_FIELDS) if (history[name] !== undefined) text += ` ${name}=${history[name]}`;
   return `${text} ${OBEYS_ADDRESSES}`;
+}
+
+function textOf({ timeMs, lane, offset }: Place): string {
+  return `${timeMs}:${lane}:${offset}`;
+}
+
+function placesIn(text: string): Pick<OffsetMetadata, 'next' | 'sent' | 'done'> {
+  const [sent, done] = [new Map<string, Place>(), new Map<string, Done>()];
+  let next: Place | undefined;
+  for (const [, name = '', numbers = ''] of text.matchAll(/(?<= )([\w.]+)=((?:-1|\d{1,16})(?::\d{1,16}){2,4})\b/g)) {
+    const [timeMs = -1, lane = 0, offset = 0, at = 0, end = 0] = numbers.split(':').map(Number);
+    const place = { timeMs, lane, offset };
+    if (name === 'next') next = place;
+    if (name.startsWith(SENT_PREFIX)) sent.set(name.slice(SENT_PREFIX.length), place);
+    if (name.startsWith(DONE_PREFIX)) done.set(name.slice(DONE_PREFIX.length), { through: { ...place, at }, end });
+  }
+  return { ...(next && { next }), ...(sent.size > 0 && { sent }), ...(done.size > 0 && { done }) };
 }
 
 /** Ignores the fields that it does not know. */
@@ -60,6 +101,7 @@ export function decodeMetadata(text: string): OffsetMetadata {
     ...Object.fromEntries(fields.filter(([name]) => HISTORY_FIELDS.some((each) => each === name))),
     progress: byTag(PROGRESS_PREFIX),
     positions: byTag(POSITION_PREFIX),
+    ...(pairs.length > 0 && placesIn(text)),
     dropped: new Map(dropped.filter(([, count]) => count > 0)),
   };
 }

@@ -21,7 +21,8 @@ import { letterOfDropped, noteDropped } from './dropped-records.ts';
 import { decodeMetadata, encodeMetadata } from './offset-metadata.ts';
 import { lostChangesError } from './positions.ts';
 import { SourceHistory } from './source-history.ts';
-import { SourceQueue } from './source-queue.ts';
+import type { SourceQueue } from './source-queue.ts';
+import { queueOf, TaskOrder } from './task-order.ts';
 import { TaskTime, timeHostOf } from './task-time.ts';
 import type { TimeWatch } from './time-watch.ts';
 import type { Ends, Writer } from './writer.ts';
@@ -60,6 +61,8 @@ export interface TaskParts {
   readonly writer: Writer;
   readonly watch: TimeWatch;
   readonly globalStore: (name: string) => ByteStore;
+  /** Whether all members of the group can take over a task that holds records back. */
+  readonly maySort: () => boolean;
 }
 
 /** An active task whose state is restored. It is discarded after any failure, with all that it has cached. */
@@ -76,6 +79,7 @@ export class RunningTask {
   readonly #task: Task;
   readonly #sinks = new Map<TopicRef, string>();
   readonly #time: TaskTime;
+  readonly #order: TaskOrder;
   /** By store: an offset that its changelog has reached when the next commit has succeeded. */
   readonly #changelogEnds = new Map<string, number>();
   #isDirty = false;
@@ -95,10 +99,11 @@ export class RunningTask {
     this.#partition = partition;
     this.#state = state;
     this.positions = start.sources;
+    const { horizonMs } = timeHostOf(context, new Map());
     this.#queues = subtopology.sources.flatMap((source) =>
       start.sources
         .filter(({ topic }) => topic === context.plan.names.of(source))
-        .map((each) => new SourceQueue(source, each)),
+        .map((each) => queueOf(context, parts.consumer, { ...each, source, horizonMs })),
     );
     for (const queue of this.#queues)
       if (queue.source.needsTombstones) this.#histories.set(queue.topic, new SourceHistory(context, queue));
@@ -119,6 +124,7 @@ export class RunningTask {
       onDropped: (record) => this.#dropped(record),
     });
     this.#time = new TaskTime(context, parts.watch, { subtopology, partition, task: this.#task, queues: this.#queues });
+    this.#order = new TaskOrder(context, parts.watch, { subtopology, task: this.#task, queues: this.#queues });
     for (const { topic, offset, leaderEpoch, isFromFirst } of start.sources) {
       if (isFromFirst) parts.consumer.seek(topic, partition, 'earliest');
       else parts.consumer.seek(topic, partition, offset, { leaderEpoch });
@@ -128,7 +134,7 @@ export class RunningTask {
 
   /** Whether the order of its sources matters. */
   get isMerging(): boolean {
-    return this.#queues.length > 1;
+    return this.#order.isMerging;
   }
 
   get cachedCount(): number {
@@ -172,17 +178,17 @@ export class RunningTask {
 
   noteLags(lagOf: LagOf, nowMs: number): void {
     for (const queue of this.#queues) queue.setBehind(queue.unread(lagOf(queue)) > 0, nowMs);
+    // A mark lies behind the marker of the last transaction.
+    for (const queue of this.#queues) if (queue.source.isInternal) this.#skipMarkers(queue);
   }
 
   /** Moves past markers and aborted records, so that the lag of the group reaches 0. Only within `Notifier.wait`. */
   notePositions(): void {
-    for (const queue of this.#queues) {
-      const position =
-        queue.head === undefined ? this.#parts.consumer.position(queue.topic, queue.partition) : undefined;
-      if (position === undefined || position <= queue.offset) continue;
-      queue.offset = position;
-      this.#isDirty = true;
-    }
+    for (const queue of this.#queues) this.#skipMarkers(queue);
+  }
+
+  #skipMarkers(queue: SourceQueue): void {
+    if (queue.skipTo(() => this.#parts.consumer.position(queue.topic, queue.partition))) this.#isDirty = true;
   }
 
   /** Processes records until the deadline. `waiting`: it has records, and awaits a fetch of another source. */
@@ -190,6 +196,7 @@ export class RunningTask {
     const { clock, counters } = this.#context;
     const { writer, consumer } = this.#parts;
     let outcome: 'idle' | 'waiting' | 'busy' = 'busy';
+    this.#order.follow();
     this.#task.punctuate();
     if (writer.backlogBytes >= BACKLOG_BYTES_MAX || this.#time.advance()) return 'busy';
     for (
@@ -202,7 +209,7 @@ export class RunningTask {
         outcome = 'idle';
         break;
       }
-      const queue = this.isMerging ? this.#oldest(nowMs) : this.#queues[0];
+      const queue = this.#order.next(this.#isAwaited);
       const message = queue?.head;
       if (queue === undefined || message === undefined) {
         const hasRecords = this.#queues.some(({ head }) => head !== undefined);
@@ -244,6 +251,7 @@ export class RunningTask {
       const metadata = encodeMetadata({
         ...this.#task.report(queue.source),
         ...history,
+        ...this.#order.report(queue, { isFirst: queue === this.#queues[0] }),
         positions,
         dropped: queue.dropped,
       });
@@ -305,24 +313,10 @@ export class RunningTask {
     this.#task.close();
   }
 
-  /** Returns the source with the oldest record, unless an empty one is awaited. Of equal ones it returns the first. */
-  #oldest(nowMs: number): SourceQueue | undefined {
-    let oldest: SourceQueue | undefined;
-    for (const queue of this.#queues) {
-      const { head } = queue;
-      if (head === undefined) continue;
-      queue.headTimeMs ??= this.#task.timeOf(queue.source, head);
-      if (oldest?.headTimeMs === undefined || queue.headTimeMs < oldest.headTimeMs) oldest = queue;
-    }
-    if (oldest?.headTimeMs === undefined) return undefined;
-    const { idleWaitMs } = this.#context.settings;
-    let isAwaited = false;
-    for (const queue of this.#queues) {
-      if (queue.head !== undefined) continue;
-      if (queue.isAwaited(nowMs, idleWaitMs) || this.#time.isAwaited(queue, oldest)) isAwaited = true;
-    }
-    return isAwaited ? undefined : oldest;
-  }
+  readonly #isAwaited = (empty: SourceQueue, first: SourceQueue): boolean => {
+    const { clock, settings } = this.#context;
+    return empty.isAwaited(clock.nowMs(), settings.idleWaitMs) || this.#time.isAwaited(empty, first);
+  };
 
   #dropped(record: DroppedRecord): void {
     const { reason, input } = record;
@@ -339,8 +333,9 @@ export class RunningTask {
     if (reason !== 'late') counters.deadLetters++;
   }
 
-  #send(sink: TopicRef, output: Output): void {
+  #send(sink: TopicRef, made: Output): void {
     const { plan, counters } = this.#context;
+    const output = sink.isInternal && this.#parts.maySort() ? this.#order.stamp(sink, made) : made;
     if (!sink.isInternal) counters.results++;
     const topic = this.#sinks.get(sink) ?? getOrCreate(this.#sinks, sink, () => plan.names.of(sink));
     // The producer itself places a whole key as the default does.

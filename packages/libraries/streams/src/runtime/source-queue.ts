@@ -1,7 +1,8 @@
 import { Fifo } from '@moldau/base';
 import type { Message, PartitionName } from '@moldau/client';
-import type { DropReason } from '../task/task.ts';
+import type { DropReason, Task } from '../task/task.ts';
 import type { TopicRef } from '../task/topic-ref.ts';
+import type { Place } from '../time/place.ts';
 import { decodeMetadata } from './offset-metadata.ts';
 import { bytesOf, type Cursor } from './read-logs.ts';
 
@@ -11,12 +12,22 @@ import { bytesOf, type Cursor } from './read-logs.ts';
  */
 export const FETCH_WAIT_MS_MAX = 30_000;
 
+/** Where a queue begins. */
+export interface QueueStart extends Cursor {
+  readonly source: TopicRef;
+  readonly metadata: string;
+  readonly lane: number;
+  /** Returns the time after which timestamps are not trusted. */
+  readonly horizonMs: () => number;
+}
+
 /** The records of one partition that were fetched and not processed. */
 export class SourceQueue implements PartitionName {
   readonly source: TopicRef;
   readonly topic: string;
   readonly partition: number;
-  /** Offset after the last processed record. */
+  readonly lane: number;
+  /** Offset after the last batch that it has passed on. */
   offset: bigint;
   bytes = 0;
   isPaused = false;
@@ -32,6 +43,11 @@ export class SourceQueue implements PartitionName {
     readonly knownMs: number;
   }>();
   readonly #endAtStart: bigint;
+  readonly #horizonMs: () => number;
+  #trustedMs = -1;
+  /** The largest trusted time up to its first record. */
+  #largestMs: number;
+  #headPlace: Place | undefined;
   #index = 0;
   /** The records below `end` were in the partition at that time. So one check of another source covers a whole backlog. */
   #known = { end: 0n, atMs: 0 };
@@ -40,9 +56,13 @@ export class SourceQueue implements PartitionName {
   /** Time since which it has been empty while another source had records. */
   #idleSinceMs: number | undefined;
 
-  constructor(source: TopicRef, { topic, partition, offset, end, metadata }: Cursor & { readonly metadata: string }) {
+  constructor({ source, topic, partition, offset, end, metadata, lane, horizonMs }: QueueStart) {
+    const { dropped, next, timeMs = 0 } = decodeMetadata(metadata);
     this.metadata = metadata;
-    this.dropped = new Map(decodeMetadata(metadata).dropped);
+    this.dropped = new Map(dropped);
+    this.lane = lane;
+    this.#horizonMs = horizonMs;
+    this.#largestMs = Math.max(0, next?.timeMs ?? timeMs);
     this.#endAtStart = end;
     this.source = source;
     this.topic = topic;
@@ -50,7 +70,34 @@ export class SourceQueue implements PartitionName {
     this.offset = offset;
   }
 
+  /** The record that is next. */
   get head(): Message | undefined {
+    return this.#first;
+  }
+
+  /** Whether it has records, of which none may be processed yet. */
+  get isHolding(): boolean {
+    return false;
+  }
+
+  /** A place that none of its further records is before. */
+  get nextPlace(): Place {
+    return this.#headPlace ?? { timeMs: this.#largestMs, lane: this.lane, offset: Number(this.cursor) };
+  }
+
+  /** Returns the place of its head. */
+  placeHead(task: Pick<Task, 'timeOf'>): Place | undefined {
+    const head = this.#first;
+    if (head === undefined || this.#headPlace !== undefined) return this.#headPlace;
+    const timeMs = task.timeOf(this.source, head);
+    if (timeMs > this.#trustedMs) this.#trustedMs = this.#horizonMs();
+    if (timeMs > this.#largestMs && timeMs <= this.#trustedMs) this.#largestMs = timeMs;
+    this.headTimeMs = timeMs;
+    this.#headPlace = { timeMs: this.#largestMs, lane: this.lane, offset: Number(head.offset) };
+    return this.#headPlace;
+  }
+
+  get #first(): Message | undefined {
     return this.#batches.first?.messages[this.#index];
   }
 
@@ -81,6 +128,7 @@ export class SourceQueue implements PartitionName {
   shift(): void {
     const batch = this.#batches.first;
     this.headTimeMs = undefined;
+    this.#headPlace = undefined;
     if (batch === undefined || ++this.#index < batch.messages.length) return;
     this.offset = (batch.messages.at(-1)?.offset ?? 0n) + 1n;
     this.#batches.shift();
@@ -98,14 +146,36 @@ export class SourceQueue implements PartitionName {
     this.#known.end = offset;
     this.#index = 0;
     this.headTimeMs = undefined;
+    this.#headPlace = undefined;
     this.bytes = bytesOf(kept);
     if (kept.length > 0) this.#batches.push({ messages: kept, bytes: this.bytes, knownMs: this.#known.atMs });
     else this.offset = offset;
   }
 
-  /** Next offset to process. */
+  /** Forgets its records, because the fetches begin again at an offset. */
+  protected restart(offset: bigint): void {
+    this.#batches.remove();
+    this.#index = 0;
+    this.bytes = 0;
+    this.offset = offset;
+  }
+
+  /** Moves past markers and aborted records to the position of the consumer. Returns whether it has moved. */
+  skipTo(positionOf: () => bigint | undefined): boolean {
+    const position = this.#first === undefined ? positionOf() : undefined;
+    if (position === undefined || position <= this.offset) return false;
+    this.offset = position;
+    return true;
+  }
+
+  /** Next offset to take from its batches. */
+  get cursor(): bigint {
+    return this.#first?.offset ?? this.offset;
+  }
+
+  /** The offset to commit: all records before it are processed. */
   get position(): bigint {
-    return this.head?.offset ?? this.offset;
+    return this.cursor;
   }
 
   /** Returns the offsets that have not reached this queue. The consumer knows its lag only after the first fetch. */

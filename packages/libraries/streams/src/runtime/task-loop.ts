@@ -81,7 +81,9 @@ export class TaskLoop {
       return table.state.store(name);
     };
     const watch = new TimeWatch(context, notify);
-    this.#parts = { consumer: this.membership.consumer, writer: this.#writer, watch, globalStore, onRestored: notify };
+    const { consumer } = this.membership;
+    const maySort = (): boolean => this.membership.orders.maySort === true;
+    this.#parts = { consumer, writer: this.#writer, watch, globalStore, maySort, onRestored: notify };
     stop.addEventListener('abort', notify);
   }
 

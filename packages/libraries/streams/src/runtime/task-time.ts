@@ -3,10 +3,10 @@ import { FUTURE_MS_MAX } from '../task/progress.ts';
 import type { Task, TimeHost } from '../task/task.ts';
 import { Lead } from '../time/lead.ts';
 import { Silence } from '../time/silence.ts';
-import type { TimePlan } from '../topology/time-plan.ts';
 import type { Subtopology } from '../topology/topology.ts';
 import type { Context } from './context.ts';
 import { mergesByTime } from './outage-watch.ts';
+import { SortedQueue } from './sorted-queue.ts';
 import { FETCH_WAIT_MS_MAX, type SourceQueue } from './source-queue.ts';
 import type { TimeWatch } from './time-watch.ts';
 
@@ -29,15 +29,12 @@ export function timeHostOf({ settings, clock }: Context, reports: TimeHost['repo
 export class TaskTime {
   readonly #context: Context;
   readonly #watch: TimeWatch;
-  readonly #plan: TimePlan;
   readonly #task: Task;
   readonly #partition: number;
   readonly #followed: readonly SourceQueue[];
   /** Missing if no step downstream follows its time. */
   readonly #lead: Lead | undefined;
   readonly #slowestMs: () => number;
-  /** For the repartition topics that other sources wait for: the time up to which they need not. */
-  readonly #clearThroughMs = new Map<SourceQueue, number>();
   /** For the user's sources, if the records of one close the windows of another. */
   readonly #silences: ReadonlyMap<SourceQueue, Silence>;
   #hasWarned = false;
@@ -52,13 +49,14 @@ export class TaskTime {
     const sources = subtopology.sources.map(({ name }) => name);
     this.#context = context;
     this.#watch = watch;
-    this.#plan = plan;
     this.#task = task;
     this.#partition = partition;
     const merged = mergesByTime(subtopology) ? queues.filter(({ source }) => !source.isInternal) : [];
     this.#silences = new Map(merged.map((queue) => [queue, new Silence(FETCH_WAIT_MS_MAX)]));
     this.#followed = queues.filter(({ source }) => plan.followed.has(source.name));
-    const isFeeder = subtopology.sinks.some(({ name, isInternal }) => isInternal && plan.carried.has(name));
+    const isFeeder = subtopology.sinks.some(
+      ({ name, isInternal }) => isInternal && (plan.carried.has(name) || plan.sorted.has(name)),
+    );
     this.#lead = isFeeder ? new Lead() : undefined;
     this.#slowestMs = () => (watch.isFresh ? watch.board.slowestMs(sources, partition) : Number.POSITIVE_INFINITY);
   }
@@ -78,13 +76,12 @@ export class TaskTime {
   advance(): boolean {
     if (this.#followed.length === 0) return false;
     for (const queue of this.#followed) {
-      const { source, position, headTimeMs } = queue;
-      const mark = this.#watch.board.markAt(source.name, this.#partition, position);
-      if (mark !== undefined) this.#task.raiseTime(source, mark.timeMs);
+      const { source, cursor, headTimeMs } = queue;
+      const mark = this.#watch.board.markAt(source.name, this.#partition, cursor);
+      const heldMs = queue instanceof SortedQueue ? queue.earliestMs() : Number.POSITIVE_INFINITY;
+      if (mark !== undefined) this.#task.raiseTime(source, Math.min(mark.timeMs, heldMs));
       // A sparse source would otherwise hold the time back until the others have reached its next record.
       if (headTimeMs !== undefined && !source.isInternal) this.#task.raiseTime(source, headTimeMs);
-      if (this.#plan.carried.get(source.name)?.isAwaited)
-        this.#clearThroughMs.set(queue, mark?.isBacklog === false ? Number.POSITIVE_INFINITY : (mark?.timeMs ?? -1));
     }
     this.#warnOfFuture();
     return this.#task.advance();
@@ -93,21 +90,20 @@ export class TaskTime {
   /** Whether an empty source may still get records that are older than the first one of `next`. */
   isAwaited(queue: SourceQueue, next: SourceQueue): boolean {
     const { outageWatch } = this.#watch;
-    const { headTimeMs: timeMs = -1 } = next;
     const silence = this.#silences.get(queue);
-    if (silence !== undefined) {
-      if (outageWatch.outages.isConfirmed(queue)) return true;
-      if (silence.isConfirmed(next.headKnownMs, queue.position, outageWatch.lastPassed(queue))) return false;
-      outageWatch.hurry();
-      return true;
-    }
-    return timeMs > (this.#clearThroughMs.get(queue) ?? Number.POSITIVE_INFINITY) && this.#watch.isFresh;
+    if (silence === undefined) return false;
+    if (outageWatch.outages.isConfirmed(queue)) return true;
+    if (silence.isConfirmed(next.headKnownMs, queue.position, outageWatch.lastPassed(queue))) return false;
+    outageWatch.hurry();
+    return true;
   }
 
   /** Must be called after each record. */
   processed({ source }: SourceQueue, message: Message): void {
-    // A skipped record is not in the stream time. Others could never reach its time.
-    if (this.#lead?.count()) this.#lead.sample(Math.min(this.#task.timeOf(source, message), this.#task.streamTimeMs));
+    if (!this.#lead?.count()) return;
+    // A skipped record is not in the stream time, and one beyond the horizon has no place. Others could never reach them.
+    const timeMs = Math.min(this.#task.timeOf(source, message), this.#task.streamTimeMs);
+    if (timeMs <= this.#context.clock.wallMs() + FUTURE_MS_MAX) this.#lead.sample(timeMs);
   }
 
   #warnOfFuture(): void {

@@ -1,10 +1,12 @@
 import { type AbortSignalLike, sleep } from '@moldau/base';
 import { MoldauError, type PartitionName, partitionKey } from '@moldau/client';
 import { FUTURE_MS_MAX } from '../task/progress.ts';
+import { OrderBoard } from '../time/order-board.ts';
 import type { Wait } from '../time/outages.ts';
 import { type Sighting, TimeBoard } from '../time/time-board.ts';
 import type { Context } from './context.ts';
 import { retryMs } from './failures.ts';
+import { Notifier } from './notifier.ts';
 import { decodeMetadata } from './offset-metadata.ts';
 import { OutageWatch } from './outage-watch.ts';
 import { FETCH_WAIT_MS_MAX } from './source-queue.ts';
@@ -12,6 +14,8 @@ import { FETCH_WAIT_MS_MAX } from './source-queue.ts';
 /** Time between two looks, which follows the commit interval. Each partition costs a ms, if that is more. */
 const LOOK_MS_MIN = 20;
 const LOOK_MS_MAX = 200;
+/** The same at first while a record waits for one. It grows while the looks find the feeders still behind. */
+const HURRIED_MS_MIN = 2;
 /** Time between two looks while nothing changes, or if only quiet partitions need them. */
 const IDLE_LOOK_MS_MAX = 1_000;
 const CALL_TIMEOUT_MS = 5_000;
@@ -29,6 +33,7 @@ const REPORT_MS = 1_000;
 /** Reads the commits of the group and the ends of its partitions again and again, and shows them to the board. */
 export class TimeWatch {
   readonly board: TimeBoard;
+  readonly order: OrderBoard;
   readonly outageWatch: OutageWatch;
   readonly #context: Context;
   /** The partitions with records after their commit, and since when that commit stands. */
@@ -38,6 +43,9 @@ export class TimeWatch {
   readonly #sources: ReadonlyMap<string, string>;
   /** Time between two looks while tasks commit. */
   readonly #busyMs: number;
+  readonly #hurriedMs: number;
+  readonly #notifier: Notifier;
+  #isHurried = false;
   #lookedAtMs: number;
   #lastView = '';
   #isInterrupted = false;
@@ -45,7 +53,13 @@ export class TimeWatch {
   constructor(context: Context, onChange: () => void) {
     const { plan, settings, clock } = context;
     const { time, subtopologies } = plan.topology;
-    const watched = subtopologies.filter(({ sources }) => sources.some(({ name }) => time.followed.has(name)));
+    const needed = new Set([
+      ...time.followed,
+      ...[...time.sorted].flatMap(([name, { feeders }]) => [name, ...feeders]),
+    ]);
+    const watched = subtopologies.filter(({ sources }) => sources.some(({ name }) => needed.has(name)));
+    this.order = new OrderBoard(time.sorted);
+    this.#notifier = new Notifier(context.timers);
     this.board = new TimeBoard(time, { ...settings, backlogAfterMs: BACKLOG_MS_MIN + 2 * settings.commitIntervalMs });
     this.#context = context;
     this.outageWatch = new OutageWatch(context, onChange);
@@ -53,7 +67,14 @@ export class TimeWatch {
     this.#sources = new Map(watched.flatMap(({ sources }) => sources.map((each) => [plan.names.of(each), each.name])));
     const count = [...this.#sources.keys()].reduce((sum, topic) => sum + plan.topic(topic).partitionCount, 0);
     this.#busyMs = Math.max(LOOK_MS_MIN, Math.min(LOOK_MS_MAX, settings.commitIntervalMs), count);
+    this.#hurriedMs = Math.max(HURRIED_MS_MIN, count / 10);
     this.#lookedAtMs = clock.nowMs();
+  }
+
+  /** Lets the next look begin soon. */
+  hurry(): void {
+    if (!this.#isHurried) this.#notifier.notify();
+    this.#isHurried = true;
   }
 
   /** Whether tasks may wait for others. Otherwise one partition without a leader could stop them all. */
@@ -97,16 +118,25 @@ export class TimeWatch {
     if (this.#sources.size === 0) return;
     const busyMs = this.#busyMs;
     const idleMs = Math.max(busyMs, Math.min(IDLE_LOOK_MS_MAX, settings.quietAfterMs / 5));
-    for (let [waitMs, failures] = [0, 0]; !stop.aborted; await sleep(timers, waitMs, stop)) {
+    const { carried, sorted } = plan.topology.time;
+    stop.addEventListener('abort', () => this.#notifier.notify());
+    for (let [waitMs, pauseMs, failures] = [0, 0, 0]; !stop.aborted; ) {
+      const [wasHurried, { clearedAtMs }] = [this.#isHurried, this.order];
+      this.#isHurried = false;
       try {
         const hasChanged = await this.#look(stop);
         failures = 0;
-        waitMs = hasChanged && plan.topology.time.carried.size > 0 ? busyMs : Math.min(idleMs, 2 * waitMs + busyMs);
+        waitMs = hasChanged && carried.size + sorted.size > 0 ? busyMs : Math.min(idleMs, 2 * waitMs + busyMs);
+        const isInVain = wasHurried && this.order.clearedAtMs === clearedAtMs;
+        pauseMs = Math.min(busyMs, Math.max(this.#hurriedMs, isInVain ? 1.5 * pauseMs : 0));
       } catch (error) {
         if (!(error instanceof MoldauError)) throw error;
         if (!stop.aborted) this.#failed(error);
         waitMs = retryMs(++failures);
+        pauseMs = waitMs;
       }
+      await sleep(timers, pauseMs, stop);
+      await this.#notifier.wait(waitMs - pauseMs, () => undefined);
     }
   }
 
@@ -143,6 +173,7 @@ export class TimeWatch {
     if (this.#lookedAtMs - nowMs >= OUTAGE_MS_MIN || this.#isInterrupted) this.board.interrupt(this.#lookedAtMs);
     this.#isInterrupted = false;
     this.board.observe(sightings, { nowMs, wallMs, horizonMs: wallMs + FUTURE_MS_MAX });
+    this.order.observe(sightings, nowMs);
     this.#onChange();
     const hasChanged = view !== this.#lastView;
     this.#lastView = view;

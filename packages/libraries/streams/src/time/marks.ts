@@ -6,20 +6,18 @@ export interface Mark {
   readonly offset: bigint;
   /** None of them is before this time, if the sources are in order. */
   readonly timeMs: number;
-  /** Whether a task upstream has a backlog, so that records up to the present are still to come. */
-  readonly isBacklog: boolean;
 }
 
 /** The marks of one partition, in the order of their offsets and times. */
 export class Marks {
   readonly #marks: Mark[] = [];
 
-  add({ offset, timeMs, isBacklog }: Mark): void {
+  add({ offset, timeMs }: Mark): void {
     const marks = this.#marks;
     const last = marks.at(-1);
-    if (last !== undefined && timeMs <= last.timeMs && isBacklog === last.isBacklog) return;
+    if (last !== undefined && timeMs <= last.timeMs) return;
     if (last?.offset === offset) marks.pop();
-    marks.push({ offset, timeMs: Math.max(timeMs, last?.timeMs ?? -1), isBacklog });
+    marks.push({ offset, timeMs });
     if (marks.length <= MARKS_MAX) return;
     const gaps = marks.slice(2).map((after, index) => Number(after.offset - (marks[index]?.offset ?? 0n)));
     marks.splice(1 + gaps.indexOf(Math.min(...gaps)), 1);

@@ -8,6 +8,7 @@ import { getOrCreate } from '@moldau/base';
 import { type TimeReport, tagOf } from '../task/time-report.ts';
 import type { CarriedTopic, TimePlan } from '../topology/time-plan.ts';
 import { type Mark, Marks } from './marks.ts';
+import type { Place } from './place.ts';
 
 /** Recent times that a pool remembers. With more, its quiet partitions advance in larger steps. */
 const HISTORY_COUNT_MAX = 1_024;
@@ -17,7 +18,7 @@ export interface Sighting {
   readonly source: string;
   readonly partition: number;
   readonly committed: bigint | undefined;
-  readonly report: TimeReport;
+  readonly report: TimeReport & { readonly next?: Place | undefined };
   /** The high watermark, read after the commits. Open transactions lie below it. */
   readonly end: bigint;
   /** Whether it may be unable to take records, or its producers may still retry. It is not quiet then. */
@@ -79,7 +80,7 @@ export class TimeBoard {
       );
       this.#behind.set(
         source,
-        behind.sort((left, right) => left.report.streamTimeMs - right.report.streamTimeMs),
+        behind.sort((left, right) => reachedMs(left) - reachedMs(right)),
       );
     }
     for (const pool of this.#plan.pools) this.#lend(pool, moment);
@@ -99,7 +100,7 @@ export class TimeBoard {
   /** Returns the least stream time of the other tasks with a backlog in these sources; Infinity without one. */
   slowestMs(sources: readonly string[], partition: number): number {
     const others = sources.map((source) => this.#behind.get(source)?.find((each) => each.partition !== partition));
-    return least(others.flatMap((each) => each?.report.streamTimeMs ?? []));
+    return least(others.flatMap((each) => (each === undefined ? [] : reachedMs(each))));
   }
 
   /** @param isFilling whether its feeders had a backlog, which is now that of its reader */
@@ -141,8 +142,7 @@ export class TimeBoard {
     const activeMs = least(members.flatMap((each) => (each.isQuiet ? [] : timeOf(each))));
     const clockMs = wallClockDelayMs === undefined ? -1 : Math.floor(wallMs - wallClockDelayMs);
     const timeMs = Math.max(Math.min(settledMs, activeMs), clockMs);
-    for (const { isQuiet, marks, sighting } of members)
-      if (isQuiet) marks.add({ offset: sighting.end, timeMs, isBacklog: false });
+    for (const { isQuiet, marks, sighting } of members) if (isQuiet) marks.add({ offset: sighting.end, timeMs });
   }
 
   /** Gives a repartition topic the least progress of its feeders. One that has committed none yet holds the time. */
@@ -151,9 +151,7 @@ export class TimeBoard {
     const timeMs = least(
       this.#partitionsOf(topic.feeders).map(({ sighting }) => sighting.report.progress.get(tag) ?? -1),
     );
-    const isBacklog = this.#isBacklog(topic);
-    for (const { marks, sighting } of this.#partitionsOf([name]))
-      marks.add({ offset: sighting.end, timeMs, isBacklog });
+    for (const { marks, sighting } of this.#partitionsOf([name])) marks.add({ offset: sighting.end, timeMs });
   }
 
   #isBacklog({ upstream }: CarriedTopic): boolean {
@@ -163,6 +161,11 @@ export class TimeBoard {
   #partitionsOf(sources: Iterable<string>): Seen[] {
     return [...sources].flatMap((source) => [...(this.#seen.get(source)?.values() ?? [])]);
   }
+}
+
+/** A task that holds records back has reached the time that it waits for. */
+function reachedMs({ report }: Sighting): number {
+  return Math.max(report.streamTimeMs, report.next?.timeMs ?? -1);
 }
 
 function least(times: readonly number[]): number {

@@ -28,6 +28,8 @@ export interface Step {
   readonly sink?: TopicRef;
   /** The time of its input, if it needs that time or has a sink. */
   readonly time?: FlowTime | undefined;
+  /** The time of the table whose rows a stream is joined with. */
+  readonly tableTime?: FlowTime | undefined;
   /** The declaration of a sink that is not internal. */
   readonly output?: DeclaredTopic | undefined;
   readonly source?: {

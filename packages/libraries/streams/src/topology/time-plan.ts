@@ -13,17 +13,27 @@ export interface CarriedTopic {
   readonly feeders: readonly string[];
   /** The feeders, their feeders, and so on. In a cycle, such as that of a foreign-key join, it includes the topic. */
   readonly upstream: ReadonlySet<string>;
-  /** Whether the other sources of its reader wait for it during a backlog. */
+}
+
+/** A repartition topic whose reader takes the records in the order of the input. */
+export interface SortedTopic {
+  /** The sources whose records go to it. */
+  readonly feeders: readonly string[];
+  /** Whether the other sources of its reader wait for it. In a cycle, each record would wait for a commit. */
   readonly isAwaited: boolean;
 }
 
-/** Where a topology needs event time. Topics have their names in the topology. All is empty if no step needs it. */
+/** Where a topology needs event time. Topics have their names in the topology. */
 export interface TimePlan {
   /** The sources whose time a step follows, also through repartition topics. */
   readonly followed: ReadonlySet<string>;
   readonly carried: ReadonlyMap<string, CarriedTopic>;
   /** Topics of the user whose times meet in a step. A quiet partition takes its time from the others of its pool. */
   readonly pools: readonly (readonly string[])[];
+  /** A topic comes after those that feed it. */
+  readonly sorted: ReadonlyMap<string, SortedTopic>;
+  /** All sources, in the order that their records have at equal times: those of joined tables first. */
+  readonly ranks: readonly string[];
 }
 
 /** Finds the topics that lead to the steps which need time. */
@@ -53,13 +63,40 @@ export function planTime(steps: readonly Step[], subtopologies: readonly Ends[])
     .filter(({ isInternal }) => isInternal)
     .map((topic): [string, CarriedTopic] => [
       topic.name,
-      {
-        feeders: namesOf(feedersOf(topic)),
-        upstream: upstreamOf(topic),
-        isAwaited: namesOf(awaited).includes(topic.name),
-      },
+      { feeders: namesOf(feedersOf(topic)), upstream: upstreamOf(topic) },
     ]);
-  return { followed: new Set(namesOf(groups.flat())), carried: new Map(carried), pools };
+  const sorted = steps
+    .flatMap((step) => (step.kind === 'repartition' && needsOrder(step, steps) ? (step.source?.topic ?? []) : []))
+    .map((topic): [string, SortedTopic] => [
+      topic.name,
+      { feeders: namesOf(timesOf(topic)), isAwaited: awaited.includes(topic) },
+    ]);
+  const tables = closure(
+    steps.flatMap(({ tableTime }) => tableTime?.sources ?? []),
+    timesOf,
+  );
+  const ranks = [
+    ...new Set([tables, subtopologies.flatMap(({ sources }) => sources)].flatMap((each) => namesOf(each).sort())),
+  ];
+  return {
+    followed: new Set(namesOf(groups.flat())),
+    carried: new Map(carried),
+    pools,
+    sorted: new Map(sorted),
+    ranks,
+  };
+}
+
+/** Order means nothing to a count, unless its updates go on to a step that keeps state or meets other records. */
+function needsOrder(reader: Step, steps: readonly Step[]): boolean {
+  const behind = new Set([reader]);
+  for (const step of steps) if (step.inputs.some((input) => behind.has(input))) behind.add(step);
+  behind.delete(reader);
+  return [...behind].some(({ kind, inputs, stores, sink }) =>
+    inputs.includes(reader)
+      ? kind !== 'count' || inputs.length > 1
+      : inputs.length > 1 || sink?.isInternal === true || (stores !== undefined && kind !== 'suppress'),
+  );
 }
 
 /** Returns the topics, and all that `before` leads to from the internal ones. */

@@ -87,8 +87,7 @@ describe('time board', () => {
 
   test('a reader that lags keeps a bounded number of marks, spread over its lag', () => {
     const marks = new Marks();
-    for (let offset = 0; offset <= 10_000; offset++)
-      marks.add({ offset: BigInt(offset), timeMs: offset, isBacklog: true });
+    for (let offset = 0; offset <= 10_000; offset++) marks.add({ offset: BigInt(offset), timeMs: offset });
     const times = Array.from({ length: 10_001 }, (_, offset) => marks.at(BigInt(offset))?.timeMs ?? -1);
     expect(new Set(times).size).toBe(128);
     expect(times.every((timeMs, offset) => timeMs <= offset && timeMs > offset - 250)).toBe(true);

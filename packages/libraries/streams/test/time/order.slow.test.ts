@@ -1,0 +1,104 @@
+import { describe, expect, test } from 'vitest';
+import { type Builder, streams, string, topic } from '../../src/index.ts';
+import { pair } from '../dsl/scenario.ts';
+import { metric, stage, until, WORDS } from '../runtime/stage.ts';
+
+const BASE_MS = Date.now() - 7_200_000;
+const PRICES = topic('other', string(), string());
+const OUT = topic('counts-as-text', string(), string());
+const SETTINGS = { 'transaction.state.log.num.partitions': 1, 'offsets.topic.num.partitions': 1 };
+
+async function prepared() {
+  const on = await stage({ partitions: 3, settings: SETTINGS });
+  await on.cluster.createTopic(OUT.name, { partitions: 3 });
+  const results = on.watch(OUT.name, string());
+  return { ...on, results, values: () => results.map(({ value }) => value) };
+}
+
+/** Passes on `PREVIOUS>VALUE` for each record, after two repartitions. */
+function following(): Builder {
+  const builder = streams();
+  builder
+    .stream(WORDS)
+    .selectKey((value) => `${Number(value) % 5}`)
+    .withCodecs({ key: string() })
+    .repartition({ name: 'first' })
+    .groupBy(() => 'all', string())
+    .reduce((last, value) => `${last.split('>').at(-1)}>${value}`, { store: 'last' })
+    .to(OUT);
+  return builder;
+}
+
+const chain = (count: number): string[] =>
+  Array.from({ length: count }, (_, index) => (index === 0 ? '0' : `${index - 1}>${index}`));
+
+describe('order behind a repartition', () => {
+  test.each([
+    ['the stream', 'exactly-once'],
+    ['both sides', 'at-least-once'],
+  ] as const)('a backlog of orders gets the prices of its time; repartitioned: %s; %s', async (sides, guarantee) => {
+    const on = await prepared();
+    const count = 3_000;
+    for (let index = 0; index < count; index++) {
+      const [value, timestamp] = [`${Math.floor(index / 100)}`, BASE_MS + 1_000 * index];
+      const key = sides === 'the stream' ? 'tea' : `price-${index}`;
+      // A price counts for an order of the same ms.
+      if (index % 100 === 0) on.producer.enqueue(PRICES.name, { key, value, timestamp });
+      on.producer.enqueue(WORDS.name, { key: `order-${index}`, value, timestamp });
+    }
+    await on.producer.flush();
+    const builder = streams();
+    const byProduct = (from: typeof WORDS) =>
+      builder
+        .stream(from)
+        .selectKey(() => 'tea')
+        .withCodecs({ key: string() });
+    const prices = sides === 'the stream' ? builder.table(PRICES) : byProduct(PRICES).toTable();
+    byProduct(WORDS)
+      .leftJoinTable(prices, (seen, billed) => (seen === billed ? 'right' : pair(seen, billed)))
+      .to(OUT);
+    await on.run(builder, { guarantee });
+    await until(() => on.results.length).toBe(count);
+    expect(on.values().filter((value) => value !== 'right')).toEqual([]);
+    expect(on.results.flatMap(({ headers }) => headers)).toEqual([]);
+  });
+
+  test('a fold sees a backlog in the order of time, and then live records, on two instances', async () => {
+    const on = await prepared();
+    const send = (index: number) => {
+      // Three records in a row have one time and one partition.
+      const group = Math.floor(index / 3);
+      return on.producer.send(WORDS.name, { value: `${index}`, partition: group % 3, timestamp: BASE_MS + group });
+    };
+    await Promise.all(Array.from({ length: 600 }, (_, index) => send(index)));
+    const app = await on.run(following());
+    await on.run(following(), { client: on.connect() });
+    await app.caughtUp();
+    for (let index = 600; index < 660; index++) await send(index);
+    await until(() => on.results.length).toBe(660);
+    expect(on.values()).toEqual(chain(660));
+  });
+
+  test('records that wait for a slow partition survive a restart, and those before them count once', async () => {
+    const on = await prepared();
+    const record = (index: number, partition: number) => ({ value: `${index}`, partition, timestamp: BASE_MS + index });
+    await on.producer.send(WORDS.name, record(2, 1));
+    const [sent, end] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
+    const transaction = on.client.producer({ transactionalId: 'slow', value: string() }).transaction(async (open) => {
+      await open.send(WORDS.name, record(3, 1));
+      sent.resolve();
+      await end.promise;
+    });
+    await sent.promise;
+    for (const index of [0, 1, 4, 5, 6, 7]) await on.producer.send(WORDS.name, record(index, 0));
+    const first = await on.run(following());
+    await until(on.values).toEqual(chain(3));
+    await first.close();
+    const second = await on.run(following());
+    await until(() => metric(second, 'task_lag')).toBeGreaterThan(0);
+    end.resolve();
+    await transaction;
+    await second.caughtUp();
+    await until(on.values).toEqual(chain(8));
+  });
+});
