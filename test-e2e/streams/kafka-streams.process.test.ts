@@ -53,7 +53,8 @@ test.for(Object.entries(CASES))(
       const builder = streams();
       const steps = new Steps(builder, name);
       each.add(steps);
-      using driver = new TestDriver(builder.build());
+      // Kafka's driver has one partition.
+      using driver = new TestDriver(builder.build(), { partitions: 1 });
       for (const [index, { side, ...record }] of inputs.entries()) {
         driver.pipe(steps.input(side), record);
         // What the tasks know must also be in their stores.

@@ -33,7 +33,7 @@ const lines = defineTopic('lines', { value: string() });
 function driverOf(define: (builder: Builder) => unknown, options?: TestDriverOptions): TestDriver {
   const builder = streams({ cacheBytesMax: 0 });
   define(builder);
-  return new TestDriver(builder.build(), options);
+  return new TestDriver(builder.build(), { partitions: 1, ...options });
 }
 
 function framed(text: string): Uint8Array {

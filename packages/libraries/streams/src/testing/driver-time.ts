@@ -44,8 +44,9 @@ export class DriverTime {
   }
 
   /** Lets all partitions become quiet, without a turn of the wall clock. Returns whether a step may notice that. */
-  wait(): boolean {
-    if (this.#plan.carried.size === 0 || !Number.isFinite(this.#quietAfterMs)) return false;
+  wait(tasks: readonly DrivenTask[]): boolean {
+    const waitsForOthers = this.#plan.carried.size > 0 || tasks.some(({ partition }) => partition > 0);
+    if (!waitsForOthers || !Number.isFinite(this.#quietAfterMs)) return false;
     this.#waitedMs += this.#quietAfterMs;
     return true;
   }

@@ -18,12 +18,11 @@ import { type DrivenTask, DriverTime } from './driver-time.ts';
 
 /** A topology that reads its own output may never come to rest. */
 const ROUNDS_MAX = 10_000;
+/** With one, all keys would share a task and a stream time, and a test could not show what goes wrong between partitions. */
+const PARTITIONS_DEFAULT = 3;
 
 export interface TestDriverOptions {
-  /**
-   * Partitions of each topic that declares none. Default 1, with which all keys share one task and one stream time. Give
-   * the number that the topics have in the cluster, or a test cannot show what goes wrong between partitions.
-   */
+  /** Partitions of each topic that declares none. Default 3. Give the number that the topics have in the cluster. */
   readonly partitions?: number | undefined;
   /** Start of the wall clock, as Unix time in ms. Default 0. */
   readonly wallClockMs?: number | undefined;
@@ -78,7 +77,7 @@ export class TestDriver implements Disposable {
     this.#time = new DriverTime(topology.time, options, () => this.#wallClockMs);
     const sources = topology.subtopologies.flatMap((it) => it.sources);
     const declared = (name: string): number | undefined => sources.find((it) => it.name === name)?.partitions;
-    this.#counts = partitionCounts(topology, (name) => declared(name) ?? options.partitions ?? 1);
+    this.#counts = partitionCounts(topology, (name) => declared(name) ?? options.partitions ?? PARTITIONS_DEFAULT);
     for (const subtopology of [...topology.globals, ...topology.subtopologies]) {
       const isGlobal = topology.globals.includes(subtopology);
       const count = isGlobal ? 1 : Math.max(...subtopology.sources.map((source) => this.#countOf(source)));
@@ -117,15 +116,15 @@ export class TestDriver implements Disposable {
   }
 
   /**
-   * Returns what the topology has written to a topic since the last call. Like a consumer, it waits for the steps after
-   * a repartition: no partition holds their time back.
+   * Returns what the topology has written to a topic since the last call. Like a consumer, it waits until
+   * partitions without new records are quiet, so that none holds the time back.
    */
   read<K, V>(topic: SourceTopic<K, V>): Message<K, V>[] {
     const ref = refOf(topic);
     if (!this.#topology.subtopologies.some(({ sinks }) => sinks.some((sink) => isSame(sink, ref)))) {
       throw new TopologyError(`the topology does not write topic ${topic.name}`);
     }
-    if (this.#time.wait()) this.#settle({ commits: true });
+    if (this.#time.wait(this.#running)) this.#settle({ commits: true });
     return (this.#unread.get(topic.name)?.splice(0) ?? []).map(
       ({ key, value, topic: name, partition, offset, timestamp, headers }) => ({
         topic: name,
@@ -201,7 +200,7 @@ export class TestDriver implements Disposable {
   }
 
   #countOf({ name, partitions }: TopicRef): number {
-    return this.#counts.get(name) ?? partitions ?? this.#options.partitions ?? 1;
+    return this.#counts.get(name) ?? partitions ?? this.#options.partitions ?? PARTITIONS_DEFAULT;
   }
 
   #append(topic: TopicRef, { key, value, timestamp, headers, partitionKey }: Output, chosen?: number): Message {

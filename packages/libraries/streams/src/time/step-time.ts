@@ -21,7 +21,7 @@ export class StepTime {
     this.#task = task;
     this.#input = input;
     this.#stored = new StoredTime(new StoreAccess(task, store), grace);
-    this.#activity = new Activity(host.wallClockMs(), host.time.quietAfterMs);
+    this.#activity = new Activity(host.time.nowMs(), host.time.quietAfterMs);
   }
 
   get value(): number {
@@ -47,7 +47,7 @@ export class StepTime {
 
   /** Takes the time of the input, if the step follows it now. Returns whether it does. */
   follow(): boolean {
-    if (!this.isCarried && !this.#activity.isQuiet(this.#task.host.wallClockMs())) return false;
+    if (!this.isCarried && !this.#activity.isQuiet(this.#task.host.time.nowMs())) return false;
     this.#stored.raise(this.#input.of(this.#task));
     return true;
   }

@@ -15,10 +15,11 @@ export const LEFT = topic('left', string(), string());
 export const RIGHT = topic('right', string(), string());
 export const OUT = topic('out', string(), string());
 
+/** Returns a driver with one partition, unless the options have more. */
 export function driverOf(define: (builder: Builder) => unknown, options?: TestDriverOptions): TestDriver {
   const builder = streams();
   define(builder);
-  return new TestDriver(builder.build(), options);
+  return new TestDriver(builder.build(), { partitions: 1, ...options });
 }
 
 /** Pipes records that are written `key=value@timestamp`; `-` is null, and a leading `>` chooses the right topic. */

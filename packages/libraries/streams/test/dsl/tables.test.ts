@@ -94,7 +94,7 @@ describe('tables', () => {
   ])('the latest updates wait for the commit, or for a full cache of %d bytes', (cacheBytesMax, expected) => {
     const builder = streams({ cacheBytesMax });
     builder.stream(LEFT).groupByKey().count().to(COUNTS, { updates: 'latest' });
-    const driver = new TestDriver(builder.build());
+    const driver = new TestDriver(builder.build(), { partitions: 1 });
     driver.pipe(
       LEFT,
       ['a', 'b', 'a'].map((key) => ({ key, value: '' })),

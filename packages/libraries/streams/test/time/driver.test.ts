@@ -54,9 +54,10 @@ describe('event time in the test driver', () => {
     send(driver, 0, 3);
     send(driver, 1, 100);
     driver.advanceWallClock(4_999);
-    expect(output(driver)).toBe('');
-    driver.advanceWallClock(1);
-    expect(output(driver)).toBe('0[0,10]=1@3');
+    send(driver, 0, 4);
+    driver.advanceWallClock(5_000);
+    send(driver, 0, 5);
+    expect([output(driver), driver.dropped.late]).toEqual(['0[0,10]=2@4', 1]);
   });
 
   test('windows that no step waits for stay open in a quiet partition', () => {

@@ -1,0 +1,45 @@
+import { describe, expect, test } from 'vitest';
+import { keyValueStore, type Stream, streams, string, TestDriver, tumbling } from '../../src/index.ts';
+import { LEFT, named, OUT, output, play } from './scenario.ts';
+
+type Texts = Stream<string | null, string>;
+
+/** Returns the output of a driver without options. */
+function outputOf(steps: (input: Texts) => Stream<string | null, string | null>, script: string): string {
+  const builder = streams();
+  steps(builder.stream(LEFT)).to(OUT);
+  using driver = new TestDriver(builder.build());
+  play(driver, script);
+  return output(driver);
+}
+
+describe('the default partitions of the test driver', () => {
+  test('they show that a processor lacks a repartition', () => {
+    const seen = keyValueStore('seen', string(), string());
+    const distinct = (input: Texts): Texts =>
+      input.process(
+        (context) => (value, key) => {
+          if (context.store(seen).get(value) === null) context.forward(key, value);
+          context.store(seen).put(value, '');
+        },
+        { stores: [seen] },
+      );
+    expect(outputOf((input) => distinct(input.selectKey(String)), 'a=x b=x')).toBe('x=x@0 x=x@0');
+    expect(
+      outputOf((input) => distinct(input.selectKey(String).withCodecs({ key: string() }).repartition()), 'a=x b=x'),
+    ).toBe('x=x@0');
+  });
+
+  test('a record still closes the windows of keys in other partitions before a read', () => {
+    const counts = (input: Texts) =>
+      input
+        .groupByKey()
+        .windowedBy(tumbling(10, { grace: 0 }))
+        .count()
+        .suppress()
+        .mapValues(String)
+        .toStream()
+        .map(named);
+    expect(outputOf(counts, 'a=x@1 b=x@10')).toBe('a[0,10]=1@1');
+  });
+});
