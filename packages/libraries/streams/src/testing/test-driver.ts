@@ -57,6 +57,8 @@ interface Running extends DrivenTask {
 export class TestDriver implements Disposable {
   /** Number of records that steps have dropped. */
   readonly dropped: Record<DropReason, number> = { late: 0, 'no-key': 0, 'no-value': 0, 'no-timestamp': 0 };
+  /** The dropped records that an application would send to its dead-letter topic, as their steps have read them. */
+  readonly deadLetters: Message[] = [];
   readonly #topology: Topology;
   readonly #options: TestDriverOptions;
   readonly #counts: ReadonlyMap<string, number>;
@@ -195,7 +197,10 @@ export class TestDriver implements Disposable {
         if (this.#options.onBadRecord === undefined) throw bad.error;
         this.#options.onBadRecord(bad);
       },
-      onDropped: ({ reason }) => void this.dropped[reason]++,
+      onDropped: ({ reason, isLetter, input }) => {
+        this.dropped[reason]++;
+        if (isLetter && input !== undefined) this.deadLetters.push(input);
+      },
     };
   }
 
