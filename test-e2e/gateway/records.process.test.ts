@@ -182,6 +182,23 @@ describe('gateway produce', () => {
     expect(page.text).toMatch(/"data":\{"id":"?9007199254740993"?\}/);
   });
 
+  test('a key gets a later version of its schema only if the request names it', async () => {
+    const { name, write } = await newTopic();
+    const schemas = new RegistryClient({ url: registry.url });
+    const send = (query: string) => api.post(`${write}?${query}`, '{"key":1,"value":2}');
+    await schemas.register(`${name}-key`, { schema: '"int"' });
+    expect((await send('key_format=schema')).json).toMatchObject({ offset: 0 });
+    const key = { type: 'AVRO', schema: '"long"', data: 1 };
+    const typed = await api.post(
+      `/v3/clusters/${(await client.admin().describeCluster()).clusterId}${write}`,
+      JSON.stringify({ key }),
+    );
+    expect(typed.text).toContain(`moldau schema delete ${name}-key 1`);
+    const id = await schemas.register(`${name}-key`, { schema: '"long"' });
+    expect((await send('key_format=schema')).text).toContain(`moldau schema delete ${name}-key 1`);
+    expect((await send(`key_schema_id=${id}`)).json).toMatchObject({ offset: 1 });
+  });
+
   test("Confluent's v3 takes objects one after the other, and reports each", async () => {
     const { name, read } = await newTopic();
     const schema = JSON.stringify({ type: 'record', name: 'U', fields: [{ name: 'a', type: ['null', 'string'] }] });

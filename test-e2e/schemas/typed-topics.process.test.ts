@@ -287,6 +287,54 @@ describe('what a schema accepts', () => {
   });
 });
 
+describe('the schema of a key', () => {
+  const FIRST = z.object({ id: z.string() });
+  const SECOND = FIRST.extend({ region: z.string().optional() });
+  const declare = (name: string, key: typeof FIRST, jsonSchema = {}) =>
+    defineTopic(name, { key, value: z.int(), partitions: 4, jsonSchema });
+  /** Returns the partitions of some keys. */
+  const write = async (topic: ReturnType<typeof declare>, value: number | null = 1, register = true) => {
+    await using own = cluster.client({ registry: { url: server.url, register } });
+    await plain.ensureTopic(topic);
+    const producer = own.producer();
+    const sent = await Promise.all([...'abcdefgh'].map((id) => producer.send(topic, { key: { id }, value })));
+    return sent.map(({ partition }) => partition);
+  };
+  const refusal = (name: string) => ({
+    code: 'INCOMPATIBLE_SCHEMA',
+    message: expect.stringContaining(`moldau schema delete ${name}-key 1`),
+  });
+
+  test('cannot change, for a value, a tombstone or a sink, unless it keeps its JSON Schema', async () => {
+    const partitions = await write(declare('fixed', FIRST));
+    const changed = declare('fixed', SECOND);
+    for (const value of [2, null]) await expect(write(changed, value)).rejects.toMatchObject(refusal('fixed'));
+    const builder = streams();
+    builder.stream(declare('fixed', FIRST)).to(changed);
+    await expect(builder.run({ applicationId: 'fixed', client })).rejects.toMatchObject(refusal('fixed'));
+    expect(await registry.versions('fixed-key')).toEqual([1]);
+    const key = JSON.parse((await registry.version('fixed-key', 1)).schema);
+    expect(await write(declare('fixed', SECOND, { key }), null)).toEqual(partitions);
+  });
+
+  test('moves the keys only when its first version is deleted, whoever has registered the next', async () => {
+    const partitions = await write(declare('moved', FIRST));
+    await write(declare('model', SECOND));
+    await registry.register('moved-key', await registry.version('model-key', 1));
+    await expect(write(declare('moved', SECOND), 2, false)).rejects.toMatchObject(refusal('moved'));
+    expect(await write(declare('moved', FIRST))).toEqual(partitions);
+    await registry.deleteVersion('moved-key', 1);
+    expect(await write(declare('moved', SECOND), 2, false)).not.toEqual(partitions);
+    await expect(write(declare('moved', FIRST))).rejects.toMatchObject({ code: 'INCOMPATIBLE_SCHEMA' });
+  });
+
+  test('is that of one writer, if two begin at once', async () => {
+    await registry.setConfig({ compatibilityLevel: 'NONE' }, { subject: 'raced-key' });
+    const outcomes = await Promise.allSettled([FIRST, SECOND].map((key) => write(declare('raced', key))));
+    expect(outcomes.map(({ status }) => status).sort()).toEqual(['fulfilled', 'rejected']);
+  });
+});
+
 describe('typed topics in streams', () => {
   test.each([
     ['with', client],

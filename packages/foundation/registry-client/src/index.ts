@@ -9,6 +9,7 @@ export {
   unframe,
   unframeGuid,
 } from './framing.ts';
+export { keySchemaId, latestKeySchema } from './key-schemas.ts';
 export { RegistryClient } from './registry-client.ts';
 export { RegistryError, type RegistryFailure } from './registry-error.ts';
 export { CONTENT_TYPE, type RegistryCallOptions, type RegistryClientOptions, type RegistryLogin } from './transport.ts';

@@ -23,7 +23,13 @@ import {
   tlsErrorText,
 } from '@moldau/host';
 import { GrpcRpc } from '@moldau/host/grpc';
-import { ERROR_CODES, RegistryClient, type RegistryClientOptions, RegistryError } from '@moldau/registry-client';
+import {
+  ERROR_CODES,
+  keySchemaId,
+  RegistryClient,
+  type RegistryClientOptions,
+  RegistryError,
+} from '@moldau/registry-client';
 import { CLIENT_OPTIONS, Client, type ClientOptions, type WithAddressTexts } from './client.ts';
 import { checkObject } from './core/base/checks.ts';
 import { CLIENT_ID_DEFAULT } from './core/base/client-id.ts';
@@ -165,13 +171,14 @@ function schemaRegistry(options: RegistryOptions, logger: Logger): SchemaRegistr
     throw registryFailure(error);
   }
   return {
-    async schemaId({ subject, jsonSchema }, signal) {
+    async schemaId({ subject, jsonSchema, isKey }, signal) {
       const controller = new AbortController();
       const abort = (): void => controller.abort();
       signal.addEventListener('abort', abort, { once: true });
       const schema = { schemaType: 'JSON', schema: jsonSchema } as const;
       const call = { signal: controller.signal };
       try {
+        if (isKey) return await keySchemaId(registry, { subject, schema }, { ...call, register });
         return register
           ? await registry.register(subject, schema, call)
           : (await registry.lookup(subject, schema, call)).id;

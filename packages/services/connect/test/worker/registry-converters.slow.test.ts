@@ -64,6 +64,21 @@ async function foreign(subject: string, type: SchemaType, json: object | string,
 }
 
 describe('registry converters', () => {
+  test('a key is written only with the first version of its subject', async () => {
+    const plugin = pluginOf('AvroConverter');
+    const encode = async (type: 'int32' | 'int64', settings = {}) => {
+      const config = configOf(plugin, { 'schema.registry.url': server.url, ...settings });
+      const made = plugin.create(config, { part: 'key', signal: new AbortController().signal });
+      return await made.encode({ value: type === 'int32' ? 1 : 1n, schema: { type } }, 'keyed');
+    };
+    const first = await encode('int32');
+    expect(await encode('int32', LATEST)).toEqual(first);
+    await expect(encode('int64')).rejects.toThrow('moldau schema delete keyed-key 1');
+    await registry.register('keyed-key', { schema: '"long"' });
+    await expect(encode('int32', LATEST)).rejects.toThrow('moldau schema delete keyed-key 1');
+    expect(await encode('int32')).toEqual(first);
+  });
+
   test('Protobuf: a time keeps all its digits, or is refused', async () => {
     const text =
       'syntax = "proto3"; import "google/protobuf/timestamp.proto"; message M { google.protobuf.Timestamp at = 1; }';

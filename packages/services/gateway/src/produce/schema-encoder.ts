@@ -1,6 +1,6 @@
 import type { JsonPart } from '@moldau/base';
 import { HttpError } from '@moldau/http';
-import { frame, type RegistryClient } from '@moldau/registry-client';
+import { frame, keySchemaId, latestKeySchema, type RegistryClient } from '@moldau/registry-client';
 import { MisfitError, parseSchema, type Schema, type SchemaCache, SchemaError, type SchemaType } from '@moldau/schemas';
 import { rejectionOf } from '../app/rejection.ts';
 import type { Scope } from '../app/route.ts';
@@ -96,11 +96,15 @@ export class SchemaEncoder {
         throw badRecord(`schema ${id} is no version of the subject ${subject}: check both`);
       return { id, subject: found?.subject, version: found?.version };
     }
+    const isKey = choice.part === 'key';
+    if (isKey && text === undefined && version === undefined)
+      return await latestKeySchema(registry, this.#subject(choice), { signal });
     if (text === undefined) return await registry.version(this.#subject(choice), version ?? 'latest', { signal });
     if (type === undefined) throw badRecord('a schema needs its type: AVRO, JSONSCHEMA or PROTOBUF');
     const subject = this.#subject(choice, parseSchema({ type, text, isRegistered: true }));
     const definition = { schema: text, schemaType: type };
-    if (mayRegister) await registry.schemaId(subject, definition, { signal });
+    if (isKey) await keySchemaId(registry, { subject, schema: definition }, { register: mayRegister, signal });
+    else if (mayRegister) await registry.schemaId(subject, definition, { signal });
     return await registry.lookup(subject, definition, { signal });
   }
 

@@ -58,7 +58,10 @@ export function jobTimeOf(ports: ClientPorts): JobTime {
 /** The schema registry, as typed topics use it. */
 export interface SchemaRegistry {
   /** Returns the id of a JSON Schema under a subject. @throws MoldauError by rejection */
-  schemaId(of: { readonly subject: string; readonly jsonSchema: string }, signal: AbortSignalLike): Promise<number>;
+  schemaId(
+    of: { readonly subject: string; readonly jsonSchema: string; readonly isKey: boolean },
+    signal: AbortSignalLike,
+  ): Promise<number>;
 }
 
 /** The ports that a client shares with libraries that are built on it. */

@@ -63,7 +63,10 @@ export class Registrations {
     const jsonSchema = jsonSchemaOf(field, part);
     const [subject, validatedSubjects] = [subjectOf(field), this.#validatedSubjects];
     const ask = async (): Promise<number> =>
-      await this.#registry.schemaId({ subject, jsonSchema: JSON.stringify(jsonSchema) }, this.#aborter);
+      await this.#registry.schemaId(
+        { subject, jsonSchema: JSON.stringify(jsonSchema), isKey: field.part === 'key' },
+        this.#aborter,
+      );
     let id: Registration['id'] = ask().then(
       (known) => {
         id = known;

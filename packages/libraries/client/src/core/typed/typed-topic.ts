@@ -20,8 +20,8 @@ interface TopicLayout {
 /** Options of {@link defineTopic}. */
 export interface TopicDefinition<Key, Value> extends TopicLayout {
   /**
-   * A schema or a codec. Default: `string()`. With a registry, the bytes of a key with a schema contain the id of the
-   * schema, so a change of that schema moves keys to other partitions.
+   * A schema or a codec. Default: `string()`. With a registry, the JSON Schema of a key cannot change, because its id
+   * is part of the key.
    */
   readonly key?: Key;
   /** A schema or a codec. */

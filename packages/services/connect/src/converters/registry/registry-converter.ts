@@ -2,6 +2,8 @@ import { getOrCreate, MalformedBytesError } from '@moldau/base';
 import {
   ERROR_CODES,
   frame,
+  keySchemaId,
+  latestKeySchema,
   RegistryClient,
   RegistryError,
   readMessageIndexes,
@@ -148,7 +150,10 @@ export class RegistryConverter implements AsyncConverter {
     const signal = this.#signal;
     if (!register && fixedId >= 0) return { id: fixedId, target: await this.#configuredSchema(fixedId) };
     if (!register && this.#settings['use.latest.version']) {
-      const { id } = await this.#registry.version(this.#subject(topic, source?.name), 'latest', { signal });
+      const subject = this.#subject(topic, source?.name);
+      const { id } = await (this.#part === 'key'
+        ? latestKeySchema(this.#registry, subject, { signal })
+        : this.#registry.version(subject, 'latest', { signal }));
       return { id, target: await this.#schemas.get(id), isLatest: true };
     }
     if (source === undefined)
@@ -160,7 +165,11 @@ export class RegistryConverter implements AsyncConverter {
     const subject = this.#subject(topic, recordName(target));
     // Another spelling would be another version in a registry of Confluent.
     const definition = { schemaType: type, schema: target.forms(false).former };
-    return { id: await this.#registry.schemaId(subject, definition, { register, normalize, signal }), target };
+    const options = { register, normalize, signal };
+    const id = await (this.#part === 'key'
+      ? keySchemaId(this.#registry, { subject, schema: definition }, options)
+      : this.#registry.schemaId(subject, definition, options));
+    return { id, target };
   }
 
   /**
