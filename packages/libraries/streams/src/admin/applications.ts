@@ -145,7 +145,7 @@ export async function planReset(
   const deleted = owned.filter(({ topic }) => !foreign.has(topic));
   const manifest = await manifestIn(client, new TopicNames(applicationId).manifest, options);
   const changelogs = deleted.map(({ topic }) => topic);
-  const losses = manifest === undefined ? [] : await lossesOf(client, { manifest, changelogs }, options);
+  const losses = manifest === undefined ? [] : await lossesOf(client, { applicationId, manifest, changelogs }, options);
   return { applicationId, topics: deleted, kept, losses };
 }
 

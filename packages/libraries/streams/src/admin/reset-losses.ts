@@ -1,5 +1,6 @@
 import type { AdminOptions, Client } from '@moldau/client';
 import type { Manifest } from '../runtime/manifest.ts';
+import { followUndeleted } from '../runtime/undeleted.ts';
 
 /** State that a source can no longer rebuild. */
 export interface ResetLoss {
@@ -12,28 +13,38 @@ export interface ResetLoss {
 type Source = Manifest['sources'][number];
 
 /**
- * Finds the sources that lack records from which these changelogs may have been computed. It cannot know where the
- * application has begun to read, nor which records the state still depends on.
+ * Finds the sources that lack records from which these changelogs may have been computed. It cannot know which records
+ * the state still depends on. Even a window that has expired would be computed again from a part of its records.
  */
 export async function lossesOf(
   client: Client,
-  { manifest, changelogs }: { readonly manifest: Manifest; readonly changelogs: readonly string[] },
+  of: { readonly applicationId: string; readonly manifest: Manifest; readonly changelogs: readonly string[] },
   options: AdminOptions,
 ): Promise<readonly ResetLoss[]> {
   const admin = client.admin();
   const existing = new Map((await admin.describeTopics([], options)).map((topic) => [topic.name, topic]));
+  const offsets = await admin.listGroupOffsets(of.applicationId, options);
+  const manifest = await followUndeleted(client, of.manifest, { topics: existing, offsets }, options);
   const offsetsOf = (topic: string, at: 'earliest' | 'latest') =>
     admin.listOffsets(
       (existing.get(topic)?.partitions ?? []).map(({ partition }) => ({ topic, partition, at })),
       options,
     );
-  const reasonOf = async ({ topic, topicId, recreatedAtMs, isStream }: Source): Promise<string | undefined> => {
+  const reasonOf = async ({
+    topic,
+    topicId,
+    recreatedAtMs,
+    isStream,
+    unreadCount = 0,
+  }: Source): Promise<string | undefined> => {
     const now = existing.get(topic);
     if (now === undefined) return 'does not exist';
     if (recreatedAtMs !== undefined || (topicId ?? now.topicId) !== now.topicId)
       return 'was deleted and created again or undeleted';
-    const deletedCount = (await offsetsOf(topic, 'earliest')).reduce((sum, { offset }) => sum + offset, 0n);
-    if (deletedCount > 0n) return `has deleted its oldest records, ${deletedCount} by their offsets`;
+    // Log starts only rise, so their sum stays only if each does.
+    const starts = await offsetsOf(topic, 'earliest');
+    const deletedCount = starts.reduce((sum, { offset }) => sum + Number(offset), 0) - unreadCount;
+    if (deletedCount > 0) return `has deleted its oldest records, ${deletedCount} by their offsets`;
     // A manifest of 0.3.0 has ids only for the sources of tables.
     if (!(isStream ?? topicId === undefined)) return undefined;
     const [configs] = await admin.describeConfigs([{ type: 'topic', name: topic }], options);
@@ -43,7 +54,7 @@ export async function lossesOf(
 
   const filled: Manifest['stores'][number][] = [];
   for (const store of manifest.stores) {
-    const isInUse = store.sources.length > 0 && changelogs.includes(store.changelog);
+    const isInUse = store.sources.length > 0 && of.changelogs.includes(store.changelog);
     if (isInUse && (await offsetsOf(store.changelog, 'latest')).some(({ offset }) => offset > 0n)) filled.push(store);
   }
   const losses: ResetLoss[] = [];

@@ -1,6 +1,7 @@
 // The checks of a start that compare stores with the offsets of their inputs. A task without a store cannot know that its
 // records are counted behind a repartition topic, so these checks come before any task runs.
-import { type CommittedOffset, MoldauError, type PartitionName, partitionKey } from '@moldau/client';
+import { STREAMS_OFFSET_PREFIX } from '@moldau/base';
+import { type Client, type CommittedOffset, MoldauError, type PartitionName, partitionKey } from '@moldau/client';
 import type { Manifest } from './manifest.ts';
 import type { Settings } from './options.ts';
 import type { KnownTopic } from './plan.ts';
@@ -91,6 +92,26 @@ export async function partedInputs(
   return distinct.length === 0 ? [] : [partedText(settings.applicationId, distinct)];
 }
 
+/** Returns the `unreadCount` of the manifest for the inputs that have one. */
+export async function unreadCounts(
+  client: Client,
+  stores: readonly PlannedStore[],
+  { sources, ...past }: Omit<Past, 'manifest'> & Pick<Manifest, 'sources'>,
+): Promise<ReadonlyMap<string, number>> {
+  const counts = new Map(sources.flatMap(({ topic, unreadCount }) => (unreadCount ? [[topic, unreadCount]] : [])));
+  // A source that was removed from the topology for a time still has the offsets of its tasks.
+  const isBegun = (topic: string): boolean =>
+    sources.some((each) => each.topic === topic) ||
+    past.offsets.some((each) => each.topic === topic && each.metadata.startsWith(STREAMS_OFFSET_PREFIX));
+  const places = [...new Set(stores.flatMap(({ inputs }) => inputs))].flatMap((topic) =>
+    isBegun(topic) ? [] : partitionsOf(topic, past),
+  );
+  if (places.length === 0) return counts;
+  for (const { topic, offset } of await client.admin().listOffsets(places.map((each) => ({ ...each, at: 'earliest' }))))
+    if (offset > 0n) counts.set(topic, (counts.get(topic) ?? 0) + Number(offset));
+  return counts;
+}
+
 /** After a failover, all topics have other ids. */
 function isSameCluster({ manifest, topics }: Past): boolean {
   return (
@@ -107,7 +128,7 @@ function faultsIn(topic: string, past: Past): PartedOffset[] {
   });
 }
 
-function partitionsOf(topic: string, { topics }: Past): PartitionName[] {
+function partitionsOf(topic: string, { topics }: Pick<Past, 'topics'>): PartitionName[] {
   return Array.from({ length: topics.get(topic)?.partitionCount ?? 0 }, (_, partition) => ({ topic, partition }));
 }
 

@@ -24,23 +24,44 @@ export async function checkState(
   },
 ): Promise<void> {
   const refusal = (reason: string) => new TopologyError(`application ${applicationId} cannot go on: ${reason}`);
-  for (const { name, partitionOf, placedKeyOf } of task.stores) {
+  const reset = `run "moldau streams reset ${applicationId}"`;
+  for (const store of task.stores) {
+    const { name, partitionOf, placedKeyOf } = store;
     const parted = task.faults.filter(({ topic }) => plan.inputsOf(name).includes(topic) && !plan.isNewInput(topic));
+    if (parted.length > 0 && (await hasKey(task.state, name, () => true)))
+      throw refusal(partedText(applicationId, parted));
     const { partitionCount } = plan.topic(plan.names.changelog(name));
-    const isPlaced = partitionOf !== undefined && partitionCount > 1;
-    if (parted.length === 0 && !isPlaced) continue;
-    let count = 0;
-    for await (const [storeKey] of task.state.committed(name).scan(NO_BYTES)) {
-      if (parted.length > 0) throw refusal(partedText(applicationId, parted));
+    const isMisplaced = (storeKey: Uint8Array): boolean => {
       const key = placedKeyOf?.(storeKey);
-      if (key !== undefined && partitionOf?.(key, partitionCount) !== task.partition) {
-        throw refusal(
-          `store ${name} has keys in other partitions than its partitioner chooses, so they would not meet their state. ` +
-            "Give stream() or table() the partitioner that its producers have used, such as { partitioner: 'crc32' } " +
-            `for librdkafka, 'fnv1a' for sarama, or 'custom'. If the keys have moved, run "moldau streams reset ${applicationId}"`,
-        );
-      }
-      if (++count === SAMPLE_COUNT) break;
+      return key !== undefined && partitionOf?.(key, partitionCount) !== task.partition;
+    };
+    if (partitionOf !== undefined && partitionCount > 1 && (await hasKey(task.state, name, isMisplaced))) {
+      throw refusal(
+        `store ${name} has keys in other partitions than its partitioner chooses, so they would not meet their state. ` +
+          "Give stream() or table() the partitioner that its producers have used, such as { partitioner: 'crc32' } " +
+          `for librdkafka, 'fnv1a' for sarama, or 'custom'. If the keys have moved, ${reset}`,
+      );
+    }
+    if (await hasOutdatedKeys(task.state, store)) {
+      throw refusal(
+        `the schema of the keys adds a property that those in store ${name} lack, so they would not meet their state. ` +
+          `Keep the earlier schema, or ${reset}`,
+      );
     }
   }
+}
+
+/** Whether a store has keys that an earlier schema of its source has read. */
+export async function hasOutdatedKeys(state: TaskState, { name, isOutdated }: StoreSpec): Promise<boolean> {
+  return isOutdated !== undefined && (await hasKey(state, name, isOutdated));
+}
+
+/** Whether one of the first keys of a store matches. */
+async function hasKey(state: TaskState, store: string, matches: (storeKey: Uint8Array) => boolean): Promise<boolean> {
+  let count = 0;
+  for await (const [storeKey] of state.committed(store).scan(NO_BYTES)) {
+    if (matches(storeKey)) return true;
+    if (++count === SAMPLE_COUNT) break;
+  }
+  return false;
 }

@@ -6,6 +6,7 @@ import type { TaskState } from '../state/task-state.ts';
 import type { Task } from '../task/task.ts';
 import type { Subtopology } from '../topology/topology.ts';
 import { badRecordHandler } from './bad-records.ts';
+import { hasOutdatedKeys } from './check-state.ts';
 import type { Context } from './context.ts';
 import { noteDropped } from './dropped-records.ts';
 import { isCorruption, isDivergence, isTransient, retryMs } from './failures.ts';
@@ -86,12 +87,16 @@ export class GlobalTable {
     const count = await this.#partitionCount(stop);
     for (let partition = this.#logs.length; partition < count; partition++)
       this.#logs.push({ name: String(partition), topic: this.#topic, partition });
+    for (const store of this.subtopology.stores)
+      if (await hasOutdatedKeys(this.state, store))
+        await this.#copy.discard({ reason: 'the schema of its keys has changed' });
     await this.#copy.locate(stop);
     this.#task?.close();
     this.#task = this.subtopology.createTask({
       ...this.#context.plan.codecs,
       partition: 0,
       partitionCountOf: () => count,
+      isLoading: () => !this.#isLoaded,
       time: timeHostOf(this.#context, new Map()),
       wallClockMs: () => clock.wallMs(),
       store: (name) => this.state.store(name),

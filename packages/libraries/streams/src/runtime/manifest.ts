@@ -31,6 +31,8 @@ export interface Manifest {
     readonly firstPartitionCount?: number;
     /** Whether its steps act on each record, and not on the last of each key. Missing in a manifest of 0.3.0. */
     readonly isStream?: boolean;
+    /** The sum of its log starts when the application first had it as the input of a store. Missing if 0 or unknown. */
+    readonly unreadCount?: number | undefined;
     /** Set for an input of a store that was added or created again, until a start finds all of its offsets. */
     readonly isNew?: true;
     /** Only in a cluster with topic ids. 0.3.0 has stored it only for the source of a table. */

@@ -24,9 +24,8 @@ export function faultOf(
 ): OffsetFault | undefined {
   if (committed?.offset === undefined) return 'is missing';
   const { offset, metadata } = committed;
-  // The consumer itself moves an offset forward past markers, and keeps its metadata.
-  const isSetBack = offset < (decodeMetadata(metadata).positions.get(tagOf(topicId)) ?? 0);
-  return isSetBack || !metadata.startsWith(STREAMS_OFFSET_PREFIX) ? 'was set by a tool' : undefined;
+  const isMoved = Number(offset) !== (decodeMetadata(metadata).positions.get(tagOf(topicId)) ?? Number(offset));
+  return isMoved || !metadata.startsWith(STREAMS_OFFSET_PREFIX) ? 'was set by a tool' : undefined;
 }
 
 /** Says which offsets have parted from the state, and what to do. */

@@ -3,7 +3,7 @@ import { type AdminOptions, type Client, frameWarning, type Message, MoldauError
 import { hopsOf, withFeeders } from '../queries/upstream.ts';
 import type { Topology } from '../topology/topology.ts';
 import { TopologyError } from '../topology-error.ts';
-import { emptyStores, newInputs, partedInputs, undeclaredStores } from './check-inputs.ts';
+import { emptyStores, newInputs, partedInputs, undeclaredStores, unreadCounts } from './check-inputs.ts';
 import { createTopics, warnOfRisks } from './create-topics.ts';
 import { retryMs } from './failures.ts';
 import { openLetterTopic } from './letter-topic.ts';
@@ -12,6 +12,7 @@ import type { Settings } from './options.ts';
 import { type InternalTopic, internalTopics, type KnownTopic, layoutOf, type Plan, TopicNames } from './plan.ts';
 import { createOutputs, sinkCodecsOf } from './prepare-outputs.ts';
 import { readLogs } from './read-logs.ts';
+import { followUndeleted } from './undeleted.ts';
 
 /** Attempts to find a new topic, whose creation other brokers learn a little later: about 16 s. */
 const LOOKUP_ATTEMPTS_MAX = 10;
@@ -71,15 +72,14 @@ export async function prepareTopics(topology: Topology, settings: Settings): Pro
     })),
   );
   const previous = existing.has(names.manifest) ? await readManifest(client, names.manifest) : undefined;
-  const { stores: before = [], sources: sourcesBefore = [] } = previous?.manifest ?? {};
+  const offsets = stores.length > 0 ? await client.admin().listGroupOffsets(applicationId) : [];
+  const recorded = previous && (await followUndeleted(client, previous.manifest, { topics: existing, offsets }));
+  const { stores: before = [], sources: sourcesBefore = [] } = recorded ?? {};
   const kept = before.filter(({ changelog, changelogId }) => existing.get(changelog)?.topicId === changelogId);
   const unused = sourcesBefore.flatMap(({ topic, isInternal }) =>
     isInternal && existing.has(topic) && internal.every(({ name }) => name !== topic) ? topic : [],
   );
-  const past =
-    previous && stores.length > 0
-      ? { manifest: previous.manifest, topics: existing, offsets: await client.admin().listGroupOffsets(applicationId) }
-      : undefined;
+  const past = recorded && stores.length > 0 ? { manifest: recorded, topics: existing, offsets } : undefined;
   const empty = past ? await emptyStores(stores, past, settings) : [];
   const added = past ? newInputs(stores, past) : new Set<string>();
   reject(applicationId, [
@@ -126,6 +126,7 @@ export async function prepareTopics(topology: Topology, settings: Settings): Pro
     if (earlier?.topicId === undefined || kept.length === 0) return undefined;
     return earlier.topicId === topic(name).topicId ? earlier.recreatedAtMs : startMs;
   };
+  const unread = await unreadCounts(client, stores, { sources: sourcesBefore, topics, offsets });
 
   const manifest: Manifest = {
     version: MANIFEST_VERSION,
@@ -145,6 +146,7 @@ export async function prepareTopics(topology: Topology, settings: Settings): Pro
           isInternal: ref.isInternal,
           ...(first < partitionCount && { firstPartitionCount: first }),
           isStream: !ref.needsTombstones,
+          unreadCount: ref.isInternal ? undefined : unread.get(name),
           ...(added.has(name) && { isNew: true as const }),
           ...(topicId !== name && { topicId, recreatedAtMs: recreatedAtMs(name) }),
         };

@@ -43,7 +43,7 @@ export class SourceHistory implements HistoryCheck {
     };
     const recreatedAtMs = plan.recreatedAtMs(topic) ?? -1;
     if (recreatedAtMs > (missedDeletionsAtMs ?? -1)) {
-      const reason = `topic ${topic} was deleted and created again or undeleted, and the table keeps the rows of the old topic`;
+      const reason = `topic ${topic} was deleted and created again, and the table keeps the rows of the old topic`;
       const error = noteLoss(
         recreatedAtMs,
         reason,

@@ -3,7 +3,8 @@ import { bytesEqual, present } from '@moldau/base';
 import { encoderOf, Failure } from '../task/failure.ts';
 import { PARTITIONERS, type Partitioner } from '../task/partitioner.ts';
 import type { TaskContext } from '../task/task-context.ts';
-import type { Encoder } from '../topology/topic.ts';
+import type { KeyCodec } from '../topology/schema-keys.ts';
+import { type Encoder, hasKeySchema } from '../topology/topic.ts';
 import type { StoreSpec } from '../topology/topology.ts';
 import { TopologyError } from '../topology-error.ts';
 import { extendWithinStep, type Flow, isPresent, type Placement, requireCodec } from './flow.ts';
@@ -61,11 +62,26 @@ export const REPARTITION_A_TABLE = 'read its topic with stream(topic, { tombston
 
 /** Describes a store that gets the keys of a flow. @param placedKeyOf see {@link StoreSpec} */
 export function placedLike(
-  { placement }: Pick<Flow<unknown, unknown>, 'placement'>,
+  { placement, key }: Pick<Flow<unknown, unknown>, 'placement'> & { readonly key: KeyCodec<unknown> | undefined },
   placedKeyOf: NonNullable<StoreSpec['placedKeyOf']>,
-): Pick<StoreSpec, 'partitionOf' | 'placedKeyOf'> {
+): Pick<StoreSpec, 'partitionOf' | 'placedKeyOf' | 'isOutdated'> {
   const partitionOf = placement && PARTITIONERS[placement.partitioner];
-  return partitionOf === undefined ? {} : { partitionOf, placedKeyOf };
+  const isOutdated = (storeKey: Uint8Array): boolean => {
+    const placed = placedKeyOf(storeKey);
+    return placed !== undefined && key?.isOutdated?.(placed) === true;
+  };
+  return { ...(partitionOf && { partitionOf, placedKeyOf }), ...(key?.isOutdated && { isOutdated }) };
+}
+
+/** Refuses state that stays with a partition while its keys may leave it. @throws TopologyError */
+export function checkKeysStay({ origins }: Pick<Flow<unknown, unknown>, 'origins'>, step: string): void {
+  const moving = origins.find((origin) => hasKeySchema(origin) && origin.partitioner !== 'custom');
+  if (moving === undefined) return;
+  throw new TopologyError(
+    `${step} keeps its stores in the partitions of ${moving.name}, whose keys a new version of their schema would move. ` +
+      "Call repartition() before it. Or, to keep the state that it has, give stream() or table() { partitioner: 'custom' }, " +
+      'and never change that schema',
+  );
 }
 
 function misplaced(

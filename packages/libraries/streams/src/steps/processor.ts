@@ -14,6 +14,7 @@ import { checkName } from '../topology/topic.ts';
 import type { StoreSpec } from '../topology/topology.ts';
 import { TopologyError } from '../topology-error.ts';
 import { extend, type Flow, isPresent, labelOf } from './flow.ts';
+import { checkKeysStay } from './placement.ts';
 import { isTimestamp } from './topics.ts';
 
 /** A store for processors. Those that name the same one share it, and run in one task. */
@@ -89,6 +90,7 @@ export function processWith<K, V, K2, V2>(
     if (!isShared) graph.claim('store', spec.name, 'rename one, or pass the same keyValueStore() to both processors');
   }
   const name = labelOf(flow, 'process');
+  if (specs.length > 0) checkKeysStay(flow, name);
   const timeOf = perTask((task) => new ProcessorTime(task, flow.time));
   const step = { kind: 'process', stores: specs, time: isCarried(flow.time) ? flow.time : undefined };
   const output = extend<K, V, K2, V2>(flow, step, (next, task) =>

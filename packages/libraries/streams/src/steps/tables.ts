@@ -1,5 +1,6 @@
+import { present } from '@moldau/base';
 import type { Codec } from '@moldau/client';
-import { copyOf, identityOf, narrowCodec, pack, unstamp } from '../stores/layout.ts';
+import { copyOf, identityOf, NUMBER_BYTES, narrowCodec, numberAt, pack, unstamp } from '../stores/layout.ts';
 import { type CacheEntry, ObjectCache } from '../stores/object-cache.ts';
 import { keyValueSpec } from '../stores/readers.ts';
 import { StoreAccess } from '../stores/store-access.ts';
@@ -7,7 +8,8 @@ import { decoderOf, encoderOf } from '../task/failure.ts';
 import { perTask, type TaskContext } from '../task/task-context.ts';
 import { heldTime } from '../topology/flow-time.ts';
 import type { Graph } from '../topology/graph.ts';
-import type { Encoder, Source } from '../topology/topic.ts';
+import { type Encoder, hasKeySchema, type Source } from '../topology/topic.ts';
+import type { StoreSpec } from '../topology/topology.ts';
 import { ABSENT, extend, type Flow, labelOf, requireCodec, type TableFlow } from './flow.ts';
 import { placedLike } from './placement.ts';
 import { keepKeyed, readTopic } from './topics.ts';
@@ -148,10 +150,21 @@ export function globalTable<K, V>(graph: Graph, from: Source<K, V>, store: strin
   const encodeKey = encoderOf(store, from.key);
   const encode = encoderOf(store, from.value);
   const decode = decoderOf(store, from.value, 'state');
-  extend(rows, { kind: 'materialize', stores: [keyValueSpec(store, from)] }, (_next, task) => {
+  const stores: StoreSpec[] = [
+    { ...keyValueSpec(store, from), ...placedLike({ ...rows, placement: undefined }, (key) => key) },
+  ];
+  const origins = hasKeySchema(from) ? `${store}-origins` : undefined;
+  if (origins !== undefined) {
+    graph.claim('store', origins, NAME_THE_STORE);
+    stores.push({ name: origins, layout: 'origins', isOrdered: false });
+  }
+  extend(rows, { kind: 'materialize', stores }, (_next, task) => {
     const access = new StoreAccess(task, store);
-    return (key, value, time) =>
-      access.write(copyOf(encodeKey(key)), value === null ? undefined : pack(time, encode(value)));
+    const counts = origins === undefined ? undefined : newestOfPartitions(new StoreAccess(task, origins));
+    return (key, value, time) => {
+      const [keyBytes, row] = [copyOf(encodeKey(key)), value === null ? undefined : pack(time, encode(value))];
+      if (counts?.(keyBytes, time) !== false) access.write(keyBytes, row);
+    };
   });
   return {
     graph,
@@ -163,5 +176,21 @@ export function globalTable<K, V>(graph: Graph, from: Source<K, V>, store: strin
         return stored === undefined ? null : unstamp(stored, decode).value;
       };
     },
+  };
+}
+
+/**
+ * Returns whether a record replaces the row of its key. A new version of their schema leaves keys in two partitions,
+ * which a load reads in any order. So it notes the partition and the time of each key, also of a deleted one.
+ */
+function newestOfPartitions(origins: StoreAccess): (key: Uint8Array, timeMs: number) => boolean {
+  const { task } = origins;
+  return (key, timeMs) => {
+    if (task.host.isLoading?.() !== true) return true;
+    const { partition } = present(task.input, 'a record');
+    const last = origins.get(key);
+    if (last !== undefined && numberAt(last, 0) !== partition && numberAt(last, NUMBER_BYTES) > timeMs) return false;
+    origins.write(key, pack(partition, timeMs));
+    return true;
   };
 }

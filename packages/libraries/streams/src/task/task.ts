@@ -58,6 +58,8 @@ export interface TaskHost {
   /** Default: the codecs of the topics, which write no schema ids. */
   readonly sinkCodecs?: SinkCodecs;
   readonly warnOfFrame?: FrameWarning;
+  /** Only for a global table: whether it still reads what its topic had at the start. */
+  readonly isLoading?: () => boolean;
   wallClockMs(): number;
   /** Returns a store of this subtopology, or a global store. */
   store(name: string): ByteStore;

@@ -3,6 +3,7 @@ import type { Codec, DeclaredTopic, TypedTopic } from '@moldau/client';
 import type { TopicRef } from '../task/topic-ref.ts';
 import { TopologyError } from '../topology-error.ts';
 import { outputCodec } from './output-codec.ts';
+import { schemaKeyCodec } from './schema-keys.ts';
 
 /** A declared topic whose keys and values have codecs. */
 export interface Topic<K, V> extends TopicRef {
@@ -73,7 +74,7 @@ export function refOf(given: SinkTopic<never, never>): TopicRef {
 /** @throws TopologyError */
 export function sourceOf<K, V>(declared: SourceTopic<K, V>): Source<K, V> {
   const { name, partitions } = refOf(declared);
-  const key = hasSchema(declared.key) ? outputCodec<K>('key') : declared.key;
+  const key = hasSchema(declared.key) ? schemaKeyCodec(declared.key) : declared.key;
   const value = hasSchema(declared.value) ? outputCodec<V>('value') : declared.value;
   return { name, isInternal: false, partitions, key, value, declared };
 }
@@ -81,6 +82,11 @@ export function sourceOf<K, V>(declared: SourceTopic<K, V>): Source<K, V> {
 /** Whether a key or value has a schema. What it decodes then need not be what it encodes. */
 export function hasSchema(part: unknown): boolean {
   return 'hasSchema' in Object(part);
+}
+
+/** Whether the producers of a source put the id of a schema into its keys, so that a new version moves them. */
+export function hasKeySchema({ declared }: TopicRef & { readonly declared?: { readonly key: unknown } }): boolean {
+  return hasSchema(declared?.key);
 }
 
 function isRef<T extends { readonly isInternal?: boolean }>(given: T): given is T & TopicRef {

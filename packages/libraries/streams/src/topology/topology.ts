@@ -17,6 +17,8 @@ export interface StoreSpec {
   readonly partitionOf?: PartitionOf | undefined;
   /** Returns the argument of `partitionOf` for a key of the changelog; undefined for an entry such as its stream time. */
   readonly placedKeyOf?: ((storeKey: Uint8Array) => Uint8Array | undefined) | undefined;
+  /** Whether a key of the changelog was read by an earlier schema of its source. */
+  readonly isOutdated?: ((storeKey: Uint8Array) => boolean) | undefined;
   /** Missing for the stores of joins and suppression, which cannot be queried. */
   readonly reader?: StoreReader | undefined;
 }

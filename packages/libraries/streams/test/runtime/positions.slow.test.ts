@@ -1,7 +1,11 @@
+import { mkdtemp, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import path from 'node:path';
 import { present, utf8Encode } from '@moldau/base';
 import type { ProducerRecord } from '@moldau/client';
-import { describe, expect, test, vi } from 'vitest';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import {
+  type Application,
   acceptState,
   type Builder,
   describeApplication,
@@ -11,6 +15,7 @@ import {
   string,
   topic,
 } from '../../src/index.ts';
+import { RunningTask } from '../../src/runtime/running-task.ts';
 import { Writer } from '../../src/runtime/writer.ts';
 import { COUNTS, counting, metric, stage, until, WORDS } from './stage.ts';
 
@@ -60,10 +65,15 @@ describe.each([
   });
 
   test('that a tool has set stop the start, also if it has kept their metadata', async () => {
-    const { run, admin } = await counted(build, protocol);
+    const { run, admin, say } = await counted(build, protocol);
     const kept = (await admin.listGroupOffsets('app')).find((each) => each.topic === 'words')?.metadata;
-    for (const metadata of [kept, '']) {
-      await admin.alterGroupOffsets('app', [{ ...FIRST, offset: 0n, metadata }]);
+    await say('a');
+    for (const set of [
+      { offset: 0n, metadata: kept },
+      { offset: 3n, metadata: kept },
+      { offset: 2n, metadata: '' },
+    ]) {
+      await admin.alterGroupOffsets('app', [{ ...FIRST, ...set }]);
       await expect(run(build())).rejects.toThrow('the offset of words/0 was set by a tool');
     }
   });
@@ -89,6 +99,77 @@ describe('state and offsets', () => {
     const app = await run(counting(), { client });
     await expect(app.closed).rejects.toThrow(/cannot go on: .*the offset of words\/0 was set by a tool/);
     expect(totals()).toEqual({ a: 2 });
+  });
+
+  test('an offset passes markers only with its metadata, so they do not look like the work of a tool', async () => {
+    const { run, client, admin, totals } = await stage({ partitions: 1 });
+    const producer = client.producer({ transactionalId: 'writer', key: string(), value: string() });
+    // With it, a task never learns that markers follow its last record.
+    using noted = vi.spyOn(RunningTask.prototype, 'notePositions');
+    noted.mockReturnValue();
+    for (const count of [1, 2]) {
+      await producer.transaction((transaction) => transaction.send('words', { key: 'a', value: '' }));
+      await using _app = await run(counting());
+      await until(totals).toEqual({ a: count });
+    }
+    expect(await admin.listGroupOffsets('app')).toMatchObject([{ offset: 3n }]);
+  });
+
+  test('a table goes on with a topic that was undeleted, while it runs or not, and can be reset', async () => {
+    const disk = await mkdtemp(path.join(tmpdir(), 'moldau-undelete-'));
+    onTestFinished(() => rm(disk, { recursive: true }));
+    const { run, cluster, admin, connect, logged } = await stage({ disk });
+    await cluster.createTopic('rows', { partitions: 2, configs: { 'remote.storage.enable': 'true' } });
+    const start = () => {
+      const builder = streams();
+      builder.table(topic('rows', string(), string()));
+      return run(builder, { client: connect() });
+    };
+    const add = async (app: Application, key: string, keys: string): Promise<void> => {
+      await connect().producer({ key: string(), value: string() }).send('rows', { key, value: '' });
+      await until(async () => (await app.query('rows')).entries.map((each) => each.key).sort()).toEqual([...keys]);
+    };
+    const deleteAndUndelete = async (): Promise<void> => {
+      await admin.deleteTopics(['rows']);
+      await admin.undeleteTopic({ name: 'rows' });
+    };
+    const losses = async () => {
+      const client = connect();
+      return (await planReset(client, present(await describeApplication(client, 'app'), 'the application'))).losses;
+    };
+    const first = await start();
+    await add(first, 'a', 'a');
+    await first.close();
+    await deleteAndUndelete();
+    expect(await losses()).toEqual([]);
+    const second = await start();
+    await add(second, 'b', 'ab');
+    await deleteAndUndelete();
+    await add(second, 'c', 'abc');
+    await second.close();
+    await add(await start(), 'd', 'abcd');
+    expect([await losses(), logged('streams.deletions_missed')]).toEqual([[], []]);
+  }, 60_000);
+
+  test('a table stops at a new topic, also if a tool has given it the old offsets', async () => {
+    const table = () => {
+      const builder = streams();
+      builder
+        .table(WORDS)
+        .mapValues(() => 2n)
+        .to(COUNTS);
+      return builder;
+    };
+    const { run, admin, connect } = await counted(table);
+    const offsets = await admin.listGroupOffsets('app');
+    await admin.deleteTopics(['words']);
+    await admin.createTopics([{ name: 'words', partitions: 1 }]);
+    const client = connect();
+    await client.admin().alterGroupOffsets(
+      'app',
+      offsets.map(({ offset = 0n, metadata }) => ({ ...FIRST, offset, metadata })),
+    );
+    await expect((await run(table(), { client })).closed).rejects.toThrow('topic words was deleted and created again');
   });
 
   test('an aborted first commit is no state', async () => {
@@ -230,6 +311,9 @@ describe('state and offsets', () => {
     await send('words', 'ann', 'Wednesday');
     await until(() => prices.at(-1)?.value).toBe('Wednesday: full');
     expect(metric(later, 'missed_deletions_total')).toBe(0);
+    // Compaction has removed records, and none that the table needs.
+    const { losses } = await planReset(client, present(await describeApplication(client, 'app'), 'the application'));
+    expect(losses.map((each) => each.topic)).not.toContain('discounts');
   }, 120_000);
 });
 
@@ -244,6 +328,25 @@ describe('a reset', () => {
     expect(await admin.listGroupOffsets('app')).toHaveLength(2);
     await resetApplication(client, planned, { acceptLoss: true });
     expect(await describeApplication(client, 'app')).toBeUndefined();
+  });
+
+  test('loses nothing by the records that were deleted before the first start', async () => {
+    const { run, say, client, admin, totals } = await stage({ partitions: 1 });
+    const losses = async () =>
+      (await planReset(client, present(await describeApplication(client, 'app'), 'the application'))).losses;
+    const count = async (a: number): Promise<void> => {
+      await say('a');
+      await using _app = await run(regrouping());
+      await until(totals).toEqual({ a });
+    };
+    await say('aa');
+    await admin.deleteRecords([{ ...FIRST, before: 2n }]);
+    await count(1);
+    await count(2);
+    expect(await losses()).toEqual([]);
+    await admin.deleteRecords([{ ...FIRST, before: 3n }]);
+    await count(3);
+    expect(await losses()).toMatchObject([{ message: expect.stringContaining('records, 1 by their offsets') }]);
   });
 
   test('loses a count of a compacted topic, but no table of it, and all of a topic that was created again', async () => {

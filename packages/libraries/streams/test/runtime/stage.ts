@@ -32,9 +32,10 @@ export function metric(app: Application, name: string): number {
 }
 
 /** Starts a cluster. Everything on it is closed at the end of the test. */
-export async function stage({ protocol = 'grpc', brokers = 1, partitions = 2, settings = {} } = {}) {
+export async function stage({ protocol = 'grpc', brokers = 1, partitions = 2, settings = {}, disk = 'memory' } = {}) {
   const cluster = await startCluster({
     brokers,
+    disk,
     topics: ['words', 'counts', 'other'].map((name) => ({ name, partitions })),
     settings: {
       'group.initial.rebalance.delay.ms': 0,

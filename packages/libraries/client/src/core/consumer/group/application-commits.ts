@@ -17,7 +17,7 @@ import { fetchCommitted } from '../../cluster/coordinator/group-offsets.ts';
 import { failureTime, type TransactionFailures } from '../../cluster/transaction-failures.ts';
 import type { OffsetTransaction, TransactionOutcome } from '../../transactions/transaction.ts';
 import type { ReaderSet } from '../fetch/reader-set.ts';
-import type { Commit, Committer } from './committer.ts';
+import { type Commit, type Committer, placeToCommit } from './committer.ts';
 
 interface Limits {
   readonly timeoutMs: number;
@@ -294,7 +294,11 @@ export class ApplicationCommits {
     if (reader === undefined)
       throw new MoldauError('INVALID_ARGUMENT', `${topic}/${partition} is not assigned to this member`, details);
     const offset = checkedOffset('offset', given, details);
-    const place = reader.pastMarkers({ offset, leaderEpoch: reader.epochBefore(offset) });
-    return { reader, place, metadata: checkedMetadata(metadata) };
+    const asked = {
+      reader,
+      place: { offset, leaderEpoch: reader.epochBefore(offset) },
+      metadata: checkedMetadata(metadata),
+    };
+    return { ...asked, place: placeToCommit(asked) };
   }
 }

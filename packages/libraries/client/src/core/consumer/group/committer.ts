@@ -5,6 +5,7 @@ import {
   isRetriable,
   NO_ERROR,
   type Offset,
+  STREAMS_OFFSET_PREFIX,
 } from '@moldau/base';
 import {
   ApiService,
@@ -29,6 +30,14 @@ export interface Commit {
   readonly reader: PartitionReader;
   readonly place: Place;
   readonly metadata: string;
+}
+
+/**
+ * Returns the place to commit with this metadata. The offsets of a stream application stay where its tasks have put them,
+ * so that it can tell when a tool has moved one.
+ */
+export function placeToCommit({ reader, place, metadata }: Commit): Place {
+  return metadata.startsWith(STREAMS_OFFSET_PREFIX) ? place : reader.pastMarkers(place);
 }
 
 interface Stored extends Omit<Commit, 'reader'> {
@@ -149,11 +158,11 @@ export class Committer {
       const committed = this.#committed.get(reader);
       if (committed === undefined) return [];
       const { metadata } = committed;
-      const place = reader.pastMarkers(committed.place);
+      const place = placeToCommit({ ...committed, reader });
       if (place.offset === committed.place.offset && hasMarks(reader, committed)) return [];
       // A commit with an open outcome must not be undone.
       const requested = this.#requested.get(reader) ?? committed;
-      const isSame = requested.metadata === metadata && reader.pastMarkers(requested.place).offset === place.offset;
+      const isSame = requested.metadata === metadata && placeToCommit({ ...requested, reader }).offset === place.offset;
       return isSame ? [{ reader, place, metadata }] : [];
     });
   }
