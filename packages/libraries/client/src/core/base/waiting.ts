@@ -95,3 +95,11 @@ export function backoffMs(random: Random, failedAttempts: number): number {
   const delayMs = exponentialBackoffMs({ msMin: BACKOFF_MS_MIN, msMax: BACKOFF_MS_MAX }, failedAttempts);
   return withJitter(random, delayMs, { from: 0.75, to: 1.25 });
 }
+
+/**
+ * Shortens a backoff to 2, 4, 8 ms and so on, if the previous transaction is still being ended. That is no fault: a
+ * transaction that follows another at once usually meets it, and it passes within a few ms.
+ */
+export function backoffAfter(code: string | undefined, usual: { waitMs: number; attempts: number }): number {
+  return code === 'CONCURRENT_TRANSACTIONS' ? Math.min(usual.waitMs, 2 ** usual.attempts) : usual.waitMs;
+}

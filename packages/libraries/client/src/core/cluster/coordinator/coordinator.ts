@@ -11,7 +11,14 @@ import {
 } from '@moldau/base';
 import { ApiService, type FindCoordinatorResponse } from '@moldau/proto';
 import { errorFromCall, MoldauError } from '../../base/errors.ts';
-import { abortable, backoffMs, delay, LinkedAbortController, throwIfAborted } from '../../base/waiting.ts';
+import {
+  abortable,
+  backoffAfter,
+  backoffMs,
+  delay,
+  LinkedAbortController,
+  throwIfAborted,
+} from '../../base/waiting.ts';
 import type { CallOptions } from '../broker-calls.ts';
 import type { ClientParts } from '../client-parts.ts';
 import { Lookout, OVERDUE_LOOK_MS, patienceMs, QUIET_LOOK_MS, type Suspects } from '../lookout.ts';
@@ -160,7 +167,7 @@ export class Coordinator {
           );
       }
       if (isLast && code !== undefined) throw this.#timeoutError(this.#errorOf(code), timeoutMs);
-      await delay(timers, waitMs, signal);
+      await delay(timers, backoffAfter(code, { waitMs, attempts }), signal);
     }
   }
 

@@ -15,7 +15,7 @@ import {
 } from '@moldau/proto';
 import { MoldauError } from '../../base/errors.ts';
 import { type PartitionName, partitionKey } from '../../base/partition-name.ts';
-import { backoffMs, delay, throwIfAborted } from '../../base/waiting.ts';
+import { backoffAfter, backoffMs, delay, throwIfAborted } from '../../base/waiting.ts';
 import type { ClientParts } from '../../cluster/client-parts.ts';
 import type { Coordinator } from '../../cluster/coordinator/coordinator.ts';
 import { groupError } from '../../cluster/coordinator/group-errors.ts';
@@ -220,7 +220,7 @@ export class Committer {
       }
       const waitMs = backoffMs(random, attempts);
       if (!failure.retriable || clock.nowMs() + waitMs >= deadlineMs) throw failure;
-      await delay(timers, waitMs, signal);
+      await delay(timers, backoffAfter(failure.code, { waitMs, attempts }), signal);
     }
   }
 
