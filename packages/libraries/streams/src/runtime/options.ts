@@ -14,7 +14,10 @@ export interface ApplicationOptions {
   readonly client: Client;
   /** Default `exactly-once`. With `at-least-once` a failure may repeat outputs and updates of state. */
   readonly guarantee?: 'exactly-once' | 'at-least-once' | undefined;
-  /** Time between commits, in ms, from 1 to 600,000; default 100. Results of `exactly-once` are visible after a commit. */
+  /**
+   * Time between commits under steady traffic, in ms, from 1 to 600,000; default 100. After a pause in its input, an
+   * instance commits at once. Results of `exactly-once` are visible after a commit.
+   */
   readonly commitIntervalMs?: number | undefined;
   /**
    * Time after which the tasks of a silent instance move, in ms; default 10,000. Brokers allow 6,000 or more by default.

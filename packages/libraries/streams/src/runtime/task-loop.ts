@@ -8,6 +8,7 @@
 import { type AbortSignalLike, sleep } from '@moldau/base';
 import { LogTruncatedError, MoldauError } from '@moldau/client';
 import type { Wait } from '../time/outages.ts';
+import { CommitPace } from './commit-pace.ts';
 import type { Context } from './context.ts';
 import { isCorruption, isTransient, retryMs } from './failures.ts';
 import type { GlobalTable } from './global-table.ts';
@@ -50,11 +51,13 @@ export class TaskLoop {
   readonly #notifier: Notifier;
   readonly #writer: Writer;
   readonly #housekeeping: Housekeeping;
+  readonly #pace: CommitPace;
+  /** The sources that others write. */
+  readonly #inputs: ReadonlySet<string>;
   readonly #parts: TaskParts & { readonly onRestored: () => void };
   /** The commit under way. It never rejects, but sets `#commitFailure`. */
   #committing: Promise<void> | undefined;
   #commitFailure: { readonly error: unknown } | undefined;
-  #commitAtMs = 0;
   #positionsAtMs = 0;
   #sleepMs = 0;
   #turn = 0;
@@ -67,6 +70,12 @@ export class TaskLoop {
     this.#notifier = new Notifier(context.timers);
     this.#writer = new Writer(context);
     this.#housekeeping = new Housekeeping(context);
+    const { topology, names } = context.plan;
+    // With `updates: 'latest'` each commit causes output, and the application has asked for less of it.
+    const mayBeEarly = !topology.outline?.some(({ kind }) => kind === 'latest');
+    this.#pace = new CommitPace({ intervalMs: context.settings.commitIntervalMs, mayBeEarly });
+    const sources = topology.subtopologies.flatMap((each) => each.sources);
+    this.#inputs = new Set(sources.flatMap((source) => (source.isInternal ? [] : names.of(source))));
     const notify = (): void => this.#notifier.notify();
     const caughtUp = (): string[] =>
       [...this.tasks.values()].flatMap((task) => (task.stored && task.isCaughtUp ? task.id : []));
@@ -184,14 +193,23 @@ export class TaskLoop {
     const { warmUps } = membership.orders;
     if (warmUps.length > 0 && warmUps.every((id) => this.tasks.get(id)?.isCaughtUp)) membership.claimWarmUps();
     const sleepMs = this.#process();
-    if (this.#running.some(({ isStalled }) => isStalled)) this.#commitAtMs = 0;
+    const { clock, counters } = this.#context;
+    const pace = this.#pace;
+    pace.note(counters.processed + counters.results, clock.nowMs());
+    if (this.#running.some(({ isStalled }) => isStalled)) pace.dueMs = 0;
     const isFull = this.#isFull();
     if (isFull || this.#writer.backlogBytes >= BACKLOG_BYTES_MAX) await this.#committed();
-    const { clock } = this.#context;
-    if (this.#committing === undefined)
-      await (isFull || clock.nowMs() >= this.#commitAtMs ? this.#beginCommit() : this.#writer.send());
-    const untilCommitMs = this.#commitAtMs - clock.nowMs();
+    if (this.#committing === undefined) {
+      const isDue = isFull || pace.isDue(clock.nowMs(), () => sleepMs > 0 && !this.#hasUnreadInput());
+      await (isDue ? this.#beginCommit() : this.#writer.send());
+    }
+    const untilCommitMs = pace.dueMs - clock.nowMs();
     this.#sleepMs = untilCommitMs > 0 ? Math.min(sleepMs, untilCommitMs) : sleepMs;
+  }
+
+  /** Repartition topics do not count: their lag includes the records that only the next commit shows. */
+  #hasUnreadInput(): boolean {
+    return this.membership.consumer.lag().some(({ topic, lag = 0n }) => lag > 0n && this.#inputs.has(topic));
   }
 
   get #running(): readonly RunningTask[] {
@@ -241,11 +259,10 @@ export class TaskLoop {
 
   /** Resolves when the commit is under way. The tasks can then go on, and their records belong to the next one. */
   async #beginCommit(): Promise<void> {
-    const { clock, settings } = this.#context;
     this.#throwIfFailed();
     const prepared = this.#running.flatMap((task) => task.prepareCommit() ?? []);
     if (prepared.length === 0) return;
-    this.#commitAtMs = clock.nowMs() + settings.commitIntervalMs;
+    this.#pace.begun(this.#context.clock.nowMs());
     await this.#writer.send();
     this.#throwIfFailed();
     this.#committing = this.#commit(prepared)

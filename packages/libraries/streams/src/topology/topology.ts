@@ -54,7 +54,7 @@ export interface Topology {
   readonly time: TimePlan;
   /** The declarations of the sinks that are not internal. */
   readonly outputs: readonly DeclaredTopic[];
-  /** Its steps, for the console. */
+  /** Its steps. */
   readonly outline?: readonly StepOutline[];
   /** Draws it as a Mermaid flowchart. */
   describe(): string;

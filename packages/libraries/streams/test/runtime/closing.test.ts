@@ -1,11 +1,15 @@
 import { expect, test } from 'vitest';
-import { counting, metric, stage, until } from './stage.ts';
+import { streams } from '../../src/index.ts';
+import { COUNTS, counting, metric, stage, until, WORDS } from './stage.ts';
 
 test.each(['grpc', 'kafka'])('closing: an application commits before its client closes, over %s', async (protocol) => {
   const { run, say, totals, connect, logged } = await stage({ protocol });
   const client = connect();
   await say('aab');
-  const app = await run(counting(), { client, commitIntervalMs: 5_000, sessionTimeoutMs: 30_000 });
+  const builder = streams();
+  // With `latest`, no commit comes before its interval.
+  builder.stream(WORDS).groupByKey().count().to(COUNTS, { updates: 'latest' });
+  const app = await run(builder, { client, commitIntervalMs: 5_000, sessionTimeoutMs: 30_000 });
   await until(() => metric(app, 'processed_records_total')).toBe(3);
   await client.close();
   expect([app.state, logged('streams.failed')]).toEqual(['closed', []]);
