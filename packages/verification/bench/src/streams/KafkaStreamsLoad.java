@@ -12,7 +12,9 @@ import org.apache.kafka.streams.kstream.Produced;
 public final class KafkaStreamsLoad {
     public static void main(String[] argv) throws Exception {
         BufferedReader in = new BufferedReader(new InputStreamReader(System.in));
-        for (String id; (id = in.readLine()) != null; ) {
+        for (String line; (line = in.readLine()) != null; ) {
+            String id = line.split(" ")[0];
+            String input = line.split(" ")[1];
             Properties config = new Properties();
             config.put("application.id", id);
             config.put("bootstrap.servers", argv[1]);
@@ -23,7 +25,7 @@ public final class KafkaStreamsLoad {
             config.put("producer.batch.size", "262144");
             config.put("default.key.serde", Serdes.StringSerde.class);
             config.put("default.value.serde", Serdes.StringSerde.class);
-            try (KafkaStreams streams = new KafkaStreams(builder(argv[0], id + "-out").build(), config)) {
+            try (KafkaStreams streams = new KafkaStreams(builder(argv[0], input, id + "-out").build(), config)) {
                 streams.setUncaughtExceptionHandler(error -> {
                     error.printStackTrace();
                     Runtime.getRuntime().halt(1);
@@ -36,10 +38,10 @@ public final class KafkaStreamsLoad {
         }
     }
 
-    private static StreamsBuilder builder(String load, String output) {
+    private static StreamsBuilder builder(String load, String input, String output) {
         StreamsBuilder builder = new StreamsBuilder();
         AtomicBoolean hasBegun = new AtomicBoolean();
-        KStream<String, String> events = builder.<String, String>stream("events").peek((key, value) -> {
+        KStream<String, String> events = builder.<String, String>stream(input).peek((key, value) -> {
             if (hasBegun.getPlain()) return;
             hasBegun.setPlain(true);
             System.out.println("begun");
@@ -48,6 +50,8 @@ public final class KafkaStreamsLoad {
             case "map" -> events.mapValues(value -> value.toUpperCase()).to(output);
             case "count" -> events.groupByKey().count().toStream().to(output, Produced.valueSerde(Serdes.Long()));
             case "join" -> events.join(builder.<String, String>table("users"), (event, user) -> user + event).to(output);
+            case "regroup" -> events.groupBy((key, value) -> value).count().toStream().to(output, Produced.valueSerde(Serdes.Long()));
+            case "reduce" -> events.groupBy((key, value) -> value).reduce((last, value) -> value).toStream().to(output);
             default -> throw new IllegalArgumentException("there is no load " + load);
         }
         return builder;

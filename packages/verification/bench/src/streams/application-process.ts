@@ -24,8 +24,8 @@ export class ApplicationProcess {
   }
 
   /** Starts an application. Resolves when that has its first record. @throws DevError */
-  async begin(applicationId: string): Promise<void> {
-    await this.#ask(applicationId, 'begun');
+  async begin({ id, input }: { readonly id: string; readonly input: string }): Promise<void> {
+    await this.#ask(`${id} ${input}`, 'begun');
   }
 
   /** Closes the application. @throws DevError */

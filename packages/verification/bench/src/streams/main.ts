@@ -4,7 +4,7 @@ import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
-import { type Admin, type Client, createClient, string } from '@moldau/client';
+import { type Client, createClient, string } from '@moldau/client';
 import { ensureJars, KAFKA_VERSION, runScript } from '@moldau/harness';
 import { DevError, LocalCluster } from '@moldau/local-cluster';
 import { FigureTable } from '../figure-table.ts';
@@ -12,6 +12,7 @@ import { checkSettings } from '../stated-settings.ts';
 import { stopSignal } from '../stop-signal.ts';
 import { printTable } from '../table.ts';
 import { ApplicationProcess } from './application-process.ts';
+import { latencyPass } from './latency.ts';
 import { type Load, STREAMS_USAGE, type StreamsOptions, streamsOptions } from './streams-options.ts';
 
 const JARS = [`org.apache.kafka:kafka-streams:${KAFKA_VERSION}`, 'org.slf4j:slf4j-simple:1.7.36'];
@@ -28,7 +29,7 @@ const LOAD_MS_MAX = 1_800_000;
 const RIVAL = `Kafka Streams ${KAFKA_VERSION}`;
 
 interface Bench extends StreamsOptions {
-  readonly admin: Admin;
+  readonly client: Client;
   readonly address: string;
   readonly classPath: string;
   readonly signal: AbortSignal;
@@ -46,9 +47,9 @@ async function main(options: StreamsOptions): Promise<number> {
   try {
     await cluster.untilReady();
     await using client = createClient({ bootstrap: cluster.bootstrap, clientId: 'bench' });
-    await fill(client, options.records);
+    if (!options.isLatency) await fill(client, options.records);
     const [address = ''] = cluster.kafkaBootstrap;
-    const bench = { ...options, data, admin: client.admin(), address, classPath, signal };
+    const bench = { ...options, data, client, address, classPath, signal };
     const table = new FigureTable();
     for (const load of options.loads) await compare(load, bench, table);
     await printTable(table.table({ baseline: RIVAL }));
@@ -90,7 +91,9 @@ async function compare(load: Load, bench: Bench, table: FigureTable): Promise<vo
   for (let round = 1 - bench.warmUps; round <= bench.rounds; round++) {
     for (const { name, application, title } of round % 2 !== 0 ? [moldau, kafka] : [kafka, moldau]) {
       const id = `${load}-${name}-${round + bench.warmUps}`;
-      const figures = await pass(application, { id, load }, bench);
+      const figures = bench.isLatency
+        ? await latencyPass(application, { ...bench, id, load, partitions: PARTITIONS, signal })
+        : await pass(application, { id, load }, bench);
       process.stderr.write(
         `${load}, ${round < 1 ? 'warm-up' : `round ${round}`}, ${name}: ${JSON.stringify(figures)}\n`,
       );
@@ -103,11 +106,12 @@ async function compare(load: Load, bench: Bench, table: FigureTable): Promise<vo
 async function pass(
   application: ApplicationProcess,
   { id, load }: { readonly id: string; readonly load: Load },
-  { admin, records }: Bench,
+  { client, records }: Bench,
 ): Promise<Record<string, number>> {
+  const admin = client.admin();
   const output = `${id}-out`;
   await admin.createTopics([{ name: output, partitions: PARTITIONS }]);
-  await application.begin(id);
+  await application.begin({ id, input: 'events' });
   const [startMs, before] = [performance.now(), application.usage()];
   let [usage, residentBytes] = [before, 0];
   for (let committed = 0; committed < records; ) {
