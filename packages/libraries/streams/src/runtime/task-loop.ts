@@ -38,6 +38,8 @@ const COMMIT_SLICE_MS = 1;
 const TICK_MS = 50;
 /** Sleep while a task waits for a source. A marker of a transaction may end the wait, and sends no notification. */
 const MERGE_TICK_MS = 2;
+/** Unread offsets of a partition that put off an early commit. Fewer may be markers, which send no notification. */
+const BACKLOG_LAG_MIN = 100n;
 /** Uncommitted state at which the loop commits early. */
 const BUFFERED_BYTES_MAX = 32 * 1024 * 1024;
 const CACHED_COUNT_MAX = 100_000;
@@ -52,8 +54,6 @@ export class TaskLoop {
   readonly #writer: Writer;
   readonly #housekeeping: Housekeeping;
   readonly #pace: CommitPace;
-  /** The sources that others write. */
-  readonly #inputs: ReadonlySet<string>;
   readonly #parts: TaskParts & { readonly onRestored: () => void };
   /** The commit under way. It never rejects, but sets `#commitFailure`. */
   #committing: Promise<void> | undefined;
@@ -70,12 +70,9 @@ export class TaskLoop {
     this.#notifier = new Notifier(context.timers);
     this.#writer = new Writer(context);
     this.#housekeeping = new Housekeeping(context);
-    const { topology, names } = context.plan;
     // With `updates: 'latest'` each commit causes output, and the application has asked for less of it.
-    const mayBeEarly = !topology.outline?.some(({ kind }) => kind === 'latest');
+    const mayBeEarly = !context.plan.topology.outline?.some(({ kind }) => kind === 'latest');
     this.#pace = new CommitPace({ intervalMs: context.settings.commitIntervalMs, mayBeEarly });
-    const sources = topology.subtopologies.flatMap((each) => each.sources);
-    this.#inputs = new Set(sources.flatMap((source) => (source.isInternal ? [] : names.of(source))));
     const notify = (): void => this.#notifier.notify();
     const caughtUp = (): string[] =>
       [...this.tasks.values()].flatMap((task) => (task.stored && task.isCaughtUp ? task.id : []));
@@ -200,16 +197,13 @@ export class TaskLoop {
     const isFull = this.#isFull();
     if (isFull || this.#writer.backlogBytes >= BACKLOG_BYTES_MAX) await this.#committed();
     if (this.#committing === undefined) {
-      const isDue = isFull || pace.isDue(clock.nowMs(), () => sleepMs > 0 && !this.#hasUnreadInput());
-      await (isDue ? this.#beginCommit() : this.#writer.send());
+      // On a backlog, the tasks often run empty before the consumer has passed on its next batch.
+      const isDrained = (): boolean =>
+        sleepMs > 0 && membership.consumer.lag().every(({ lag = 0n }) => lag < BACKLOG_LAG_MIN);
+      await (isFull || pace.isDue(clock.nowMs(), isDrained) ? this.#beginCommit() : this.#writer.send());
     }
     const untilCommitMs = pace.dueMs - clock.nowMs();
     this.#sleepMs = untilCommitMs > 0 ? Math.min(sleepMs, untilCommitMs) : sleepMs;
-  }
-
-  /** Repartition topics do not count: their lag includes the records that only the next commit shows. */
-  #hasUnreadInput(): boolean {
-    return this.membership.consumer.lag().some(({ topic, lag = 0n }) => lag > 0n && this.#inputs.has(topic));
   }
 
   get #running(): readonly RunningTask[] {
