@@ -55,14 +55,16 @@ test.for(Object.entries(CASES))(
       each.add(steps);
       // Kafka's driver has one partition.
       using driver = new TestDriver(builder.build(), { partitions: 1 });
+      const ours: string[] = [];
       for (const [index, { side, ...record }] of inputs.entries()) {
         driver.pipe(steps.input(side), record);
+        // A read ends the doubt about the first time.
+        ours.push(...driver.read(steps.output(bytes(), bytes())).map(lineOf));
         // What the tasks know must also be in their stores.
         if (index % 25 === 0 && seed % 3 === 1) driver.restart();
       }
       const expected = await kafka.drive(name, inputs);
       expect(expected.length).toBeGreaterThan(0);
-      const ours = driver.read(steps.output(bytes(), bytes())).map(lineOf);
       expect(ordered(ours, each.determined), `seed ${seed}`).toEqual(ordered(expected, each.determined));
     }
   },
@@ -101,7 +103,8 @@ describe.skipIf(installed.missing !== undefined)('Kafka Streams, one cluster', (
 async function writeInputs(): Promise<void> {
   await using producer = client.producer({ key: string(), value: string() });
   const sent = Object.entries(CASES).flatMap(([name, each], seed) =>
-    inputsOf(each, seed, CLUSTER_RECORDS)
+    // From 0 on, time makes no jump. One would be in doubt, and more records would count than in Kafka Streams.
+    inputsOf(each, each.isTimely === undefined ? seed : 2 * seed, CLUSTER_RECORDS)
       .filter(({ key }) => key !== null)
       .map(({ side, key, value, timestamp }) =>
         producer.send(`${name}-${side}`, { key, value, timestamp: timestamp + (side === 'right' ? 1 : 0) }),

@@ -90,11 +90,14 @@ test.each(sampled(['grpc', 'kafka'] as const, 1))(
 
 test('streams commands: describe shows event time and dropped records', async () => {
   const { run, items, client } = await setUp('grpc');
-  await client.producer({ value: string() }).send('words', { value: 'a', timestamp: Date.now() - 3_600_000 });
   const builder = streams();
   const words = builder.stream(topic('words', string(), string()));
   words.groupBy(String, string()).windowedBy(tumbling('1m')).count({ store: 'counts' });
-  await using _app = await builder.run({ applicationId: 'shop', client, commitIntervalMs: 10 });
+  await using _app = await builder.run({ applicationId: 'shop', client, commitIntervalMs: 10, quietAfterMs: 50 });
+  await until('time has begun', async () =>
+    /^shop-counts-repartition .* \d{4}-\S+Z/m.test((await run('describe', 'shop')).out),
+  );
+  await client.producer({ value: string() }).send('words', { value: 'a', timestamp: Date.now() - 3_600_000 });
   const row = /^shop-counts-repartition .* \d{4}-\S+Z +late=1$/m;
   await until('the late record is shown', async () => row.test((await run('describe', 'shop')).out));
   expect((await items('describe', 'shop'))[1]).toMatchObject({ timeMs: expect.any(Number), dropped: { late: 1 } });

@@ -204,12 +204,11 @@ async function killUntil(endMs: number, cluster: LocalCluster, instances: readon
 
 /** Compares until the results are complete and the group has no lag, so that no further output can come. */
 async function verify(client: Client, url: string): Promise<boolean> {
-  const { results: expected, figures } = await freshResults(client);
-  say(`input: ${figures}`);
   let best = { missingCount: Number.POSITIVE_INFINITY, atMs: 0 };
   for (; ; await delay(500)) {
     const { partitions } = await client.admin().describeGroup('shop');
     const isIdle = partitions.every(({ lag }) => lag === 0n);
+    const { results: expected, figures } = await freshResults(client);
     const actual = new Map(Object.entries(await actualResults(client, url)));
     const rows = Object.entries(expected).map(([name, lines]) => {
       return { name, count: lines.length, ...differences(lines, actual.get(name) ?? []) };
@@ -218,6 +217,7 @@ async function verify(client: Client, url: string): Promise<boolean> {
     if (missingCount < best.missingCount) best = { missingCount, atMs: performance.now() };
     const isComplete = isIdle && missingCount === 0;
     if (!isComplete && performance.now() - best.atMs < STALL_MS_MAX) continue;
+    say(`input: ${figures}`);
     for (const { name, count, missing, extra } of rows) {
       const kind = name.startsWith('per-') ? 'store' : 'topic';
       say(`${kind} ${name}: ${count} expected, ${missing.length} missing, ${extra.length} wrong or repeated`);

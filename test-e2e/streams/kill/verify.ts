@@ -1,12 +1,16 @@
 /** Computes the results from the input with plain maps, and compares them with the output topics and the stores. */
+import { utf8Decode } from '@moldau/base';
 import type { Client, Message } from '@moldau/client';
 import type { Topic } from '@moldau/streams';
 import { GRACE_MS, ITEM_WINDOWS, ITEMS, JOIN_MS, ORDERS, PAID, PAYMENTS, WINDOW_MS, WINDOWS } from './topology.ts';
 
 /** The lines that each output topic and each store must have, each once. */
 export type Results = Readonly<
-  Record<'items' | 'windows' | 'item-windows' | 'paid' | 'per-item' | 'per-window', readonly string[]>
+  Record<'items' | 'windows' | 'item-windows' | 'paid' | 'letters' | 'per-item' | 'per-window', readonly string[]>
 >;
+
+/** Until so many records bear out the first time of a partition, a record beyond the grace may still be counted. */
+const DOUBTED_COUNT = 1_100n;
 
 export async function freshResults(client: Client): Promise<{ results: Results; figures: string }> {
   const [orders, payments] = await Promise.all([committedIn(client, ORDERS), committedIn(client, PAYMENTS)]);
@@ -16,8 +20,9 @@ export async function freshResults(client: Client): Promise<{ results: Results; 
   const itemWindows = new Map<string, { count: number; closesMs: number }>();
   const streamTimes = new Map<number, number>();
   const paid: string[] = [];
-  let lateCount = 0;
-  for (const { key: user, value: order, timestamp, partition } of orders) {
+  const written = new Set(await lettersIn(client));
+  const letters: string[] = [];
+  for (const { key: user, value: order, timestamp, partition, offset } of orders) {
     if (order === null) continue;
     items.set(order.item, (items.get(order.item) ?? 0) + 1);
     const payment = paymentOf.get(order.id);
@@ -29,13 +34,17 @@ export async function freshResults(client: Client): Promise<{ results: Results; 
     const startMs = timestamp - (timestamp % WINDOW_MS);
     const closesMs = startMs + WINDOW_MS + GRACE_MS;
     const window = `${user}@${startMs}`;
-    if (closesMs <= streamTimeMs) {
-      lateCount++;
-      continue;
-    }
-    windows.set(window, { count: (windows.get(window)?.count ?? 0) + 1, partition, closesMs });
+    const isCountedIn = (step: string): boolean => {
+      const letter = `${step} ${order.id}`;
+      const isLate = closesMs <= streamTimeMs && (offset >= DOUBTED_COUNT || written.has(letter));
+      if (isLate) letters.push(letter);
+      return !isLate;
+    };
+    if (isCountedIn('per-window'))
+      windows.set(window, { count: (windows.get(window)?.count ?? 0) + 1, partition, closesMs });
     const itemWindow = `${order.item}@${startMs}`;
-    itemWindows.set(itemWindow, { count: (itemWindows.get(itemWindow)?.count ?? 0) + 1, closesMs });
+    if (isCountedIn('per-item-window'))
+      itemWindows.set(itemWindow, { count: (itemWindows.get(itemWindow)?.count ?? 0) + 1, closesMs });
   }
   const itemLines = [...items].map(([item, count]) => `${item} ${count}`);
   const closed = [...windows].filter(([, { partition, closesMs }]) => closesMs <= (streamTimes.get(partition) ?? 0));
@@ -48,10 +57,11 @@ export async function freshResults(client: Client): Promise<{ results: Results; 
         closesMs <= leastMs ? `${window} ${count}` : [],
       ),
       paid,
+      letters,
       'per-item': itemLines,
       'per-window': [...windows].map(([window, { count }]) => `${window} ${count}`),
     },
-    figures: `${orders.length} orders (${lateCount} late for their window), ${payments.length} payments`,
+    figures: `${orders.length} orders (${letters.length} dead letters of late ones), ${payments.length} payments`,
   };
 }
 
@@ -74,6 +84,7 @@ export async function actualResults(client: Client, url: string): Promise<Result
     windows: windows.map(({ key, value }) => `${key?.key}@${key?.startMs} ${value}`),
     'item-windows': itemWindows.map(({ key, value }) => `${key?.key}@${key?.startMs} ${value}`),
     paid: paid.map(({ key, value }) => `${key} ${value}`),
+    letters: await lettersIn(client),
     'per-item': await storeAt(url, 'per-item'),
     'per-window': await storeAt(url, 'per-window'),
   };
@@ -84,6 +95,15 @@ export function differences(expected: readonly string[], actual: readonly string
   const missing = new Set(expected);
   const extra = actual.filter((line) => !missing.delete(line));
   return { missing: [...missing], extra };
+}
+
+async function lettersIn(client: Client): Promise<string[]> {
+  const name = 'shop-dead-letters';
+  if (!(await client.admin().listTopics()).includes(name)) return [];
+  return (await committedIn(client, { ...ORDERS, name })).map(({ value, headers }) => {
+    const step = headers.find((header) => header.name === '__dlq.errors.step')?.value;
+    return `${step && utf8Decode(step)} ${value?.id}`;
+  });
 }
 
 async function committedIn<K, V>(client: Client, { name, key, value }: Topic<K, V>): Promise<Message<K, V>[]> {

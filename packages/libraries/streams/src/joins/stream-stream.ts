@@ -13,7 +13,7 @@ import { DEFAULT_PARTITIONER } from '../task/partitioner.ts';
 import { perTask, type TaskContext } from '../task/task-context.ts';
 import { StepTime } from '../time/step-time.ts';
 import { type Duration, durationMs } from '../topology/duration.ts';
-import { heldTime, isCarried, leastTime } from '../topology/flow-time.ts';
+import { isCarried, leastTime, timeAfterWindows } from '../topology/flow-time.ts';
 import { graceOf } from '../windows/windows.ts';
 import { arePlacedDifferently, commonKey, guardedJoiners, type Joiners, kindOf } from './joiners.ts';
 
@@ -133,7 +133,8 @@ export function joinStreams<K, L, R, Out>(
   const openTime = perTask((task) => {
     const streamTime = streamTimeOf(task);
     const advance = (): void => {
-      if (streamTime.follow()) task.releaseSome(() => releaseNext(task, streamTime.value));
+      streamTime.follow();
+      task.releaseSome(() => releaseNext(task, streamTime.value));
     };
     if (isFollowing) task.onAdvance(advance);
     return streamTime;
@@ -172,7 +173,7 @@ export function joinStreams<K, L, R, Out>(
   attach(left, right, joiners.both);
   attach(right, left, (own, other) => joiners.both(other, own));
   const waitingSides = [left, right].filter(({ alone }) => alone !== undefined);
-  const time = heldTime(inputTime, (task) =>
+  const time = timeAfterWindows(inputTime, (task) =>
     Math.min(...waitingSides.map((side) => side.stateOf(task).waiting.earliestMs)),
   );
   return { graph, outlet, key: keys, value: undefined, origins, time, placement: left.flow.placement, anchor: name };

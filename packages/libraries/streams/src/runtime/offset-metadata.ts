@@ -47,6 +47,7 @@ export interface OffsetMetadata extends TimeReport, HistoryMark {
 export function encodeMetadata({
   streamTimeMs,
   timeMs,
+  jumpMs,
   setBackMs,
   progress,
   positions,
@@ -58,6 +59,7 @@ export function encodeMetadata({
 }: OffsetMetadata): string {
   let text = `${STREAMS_OFFSET_PREFIX}${streamTimeMs}`;
   if (timeMs !== undefined) text += ` timeMs=${timeMs}`;
+  if (jumpMs !== undefined) text += ` jumpMs=${jumpMs}`;
   if (setBackMs > 0) text += ` setBackMs=${setBackMs}`;
   for (const [tag, progressMs] of progress) text += ` ${PROGRESS_PREFIX}${tag}=${progressMs}`;
   for (const [tag, offset] of positions) text += ` ${POSITION_PREFIX}${tag}=${offset}`;
@@ -97,6 +99,7 @@ export function decodeMetadata(text: string): OffsetMetadata {
   return {
     streamTimeMs: numberOf('streamTimeMs') ?? -1,
     timeMs: numberOf('timeMs'),
+    jumpMs: numberOf('jumpMs'),
     setBackMs: numberOf('setBackMs') ?? 0,
     ...Object.fromEntries(fields.filter(([name]) => HISTORY_FIELDS.some((each) => each === name))),
     progress: byTag(PROGRESS_PREFIX),

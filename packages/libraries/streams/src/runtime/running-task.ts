@@ -32,6 +32,9 @@ const QUEUE_BYTES_MAX = 256 * 1024;
 /** Records that the tasks may produce while the writer is busy. */
 export const BACKLOG_BYTES_MAX: number = 16 * 1024 * 1024;
 
+/** By default a topic rejects a timestamp that is an hour ahead. The rest is for the clock of the broker. */
+const OUTPUT_AHEAD_MS_MAX = 55 * 60_000;
+
 /** Where a task continues. */
 export interface Start {
   /** `end` is the end of the partition at that time. `metadata` is empty without a commit. */
@@ -82,6 +85,8 @@ export class RunningTask {
   readonly #order: TaskOrder;
   /** By store: an offset that its changelog has reached when the next commit has succeeded. */
   readonly #changelogEnds = new Map<string, number>();
+  /** Timestamps up to this are known to be accepted, which saves reading the clock. */
+  #acceptedMs = -1;
   #isDirty = false;
   /** Whether it has processed records since its last commit, and now waits for other tasks. */
   #isStalled = false;
@@ -119,7 +124,7 @@ export class RunningTask {
         state !== undefined && subtopology.stores.some((each) => each.name === name)
           ? state.store(name)
           : parts.globalStore(name),
-      send: (topic, output) => this.#send(topic, output),
+      send: (topic, output) => this.#send(topic, topic.isInternal ? output : this.#acceptable(output)),
       onBadRecord: badRecordHandler(context, (topic, record) => this.#add(topic, record)),
       onDropped: (record) => this.#dropped(record),
     });
@@ -218,6 +223,7 @@ export class RunningTask {
       }
       this.#isDirty = true;
       this.#hasProcessed = true;
+      this.#time.choose(queue);
       this.#task.process(queue.source, message);
       this.#time.processed(queue, message);
       queue.shift();
@@ -343,6 +349,14 @@ export class RunningTask {
       output.partitionKey ?? ((sink.partitioner ?? DEFAULT_PARTITIONER) === DEFAULT_PARTITIONER ? null : output.key);
     if (key === null) this.#add(topic, output);
     else this.#add(topic, { ...output, partition: partitionIn(sink, key, plan.topic(topic).partitionCount) });
+  }
+
+  /** Gives a result the present time if its own would be rejected, which would stop the application at every start. */
+  #acceptable(output: Output): Output {
+    if (output.timestamp <= this.#acceptedMs) return output;
+    const wallMs = Math.floor(this.#context.clock.wallMs());
+    this.#acceptedMs = wallMs + OUTPUT_AHEAD_MS_MAX;
+    return output.timestamp <= this.#acceptedMs ? output : { ...output, timestamp: wallMs };
   }
 
   #add(topic: string, record: ProducerRecord): void {

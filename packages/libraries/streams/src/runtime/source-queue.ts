@@ -48,6 +48,8 @@ export class SourceQueue implements PartitionName {
   /** The largest trusted time up to its first record. */
   #largestMs: number;
   #headPlace: Place | undefined;
+  /** The end of the partition at the last fetch. */
+  #end: bigint;
   #index = 0;
   /** The records below `end` were in the partition at that time. So one check of another source covers a whole backlog. */
   #known = { end: 0n, atMs: 0 };
@@ -64,6 +66,7 @@ export class SourceQueue implements PartitionName {
     this.#horizonMs = horizonMs;
     this.#largestMs = Math.max(0, next?.timeMs ?? timeMs);
     this.#endAtStart = end;
+    this.#end = end;
     this.source = source;
     this.topic = topic;
     this.partition = partition;
@@ -111,12 +114,18 @@ export class SourceQueue implements PartitionName {
     return this.head === undefined && this.#behindSinceMs !== undefined;
   }
 
+  /** Whether all records that the last fetch has known of are processed. */
+  get isAtEnd(): boolean {
+    return this.position >= this.#end;
+  }
+
   get count(): number {
     return [...this.#batches].reduce((sum, { messages }) => sum + messages.length, -this.#index);
   }
 
   push(messages: readonly Message[], end: bigint, nowMs: number): void {
     const bytes = bytesOf(messages);
+    this.#end = end;
     if ((messages.at(-1)?.offset ?? 0n) >= this.#known.end) this.#known = { end, atMs: nowMs };
     this.#batches.push({ messages, bytes, knownMs: this.#known.atMs });
     this.bytes += bytes;
@@ -144,6 +153,7 @@ export class SourceQueue implements PartitionName {
       .slice(this.#index)
       .filter((each) => each.offset < offset);
     this.#known.end = offset;
+    this.#end = offset;
     this.#index = 0;
     this.headTimeMs = undefined;
     this.#headPlace = undefined;

@@ -1,4 +1,5 @@
 import type { Message } from '@moldau/client';
+import { STEP_MS_MAX } from '../task/partition-time.ts';
 import { FUTURE_MS_MAX } from '../task/progress.ts';
 import type { Task, TimeHost } from '../task/task.ts';
 import { Lead } from '../time/lead.ts';
@@ -31,6 +32,8 @@ export class TaskTime {
   readonly #watch: TimeWatch;
   readonly #task: Task;
   readonly #partition: number;
+  /** The sources that are no repartition topics. */
+  readonly #inputs: readonly SourceQueue[];
   readonly #followed: readonly SourceQueue[];
   /** Missing if no step downstream follows its time. */
   readonly #lead: Lead | undefined;
@@ -53,6 +56,7 @@ export class TaskTime {
     this.#partition = partition;
     const merged = mergesByTime(subtopology) ? queues.filter(({ source }) => !source.isInternal) : [];
     this.#silences = new Map(merged.map((queue) => [queue, new Silence(FETCH_WAIT_MS_MAX)]));
+    this.#inputs = queues.filter(({ source }) => !source.isInternal);
     this.#followed = queues.filter(({ source }) => plan.followed.has(source.name));
     const isFeeder = subtopology.sinks.some(
       ({ name, isInternal }) => isInternal && (plan.carried.has(name) || plan.sorted.has(name)),
@@ -74,16 +78,15 @@ export class TaskTime {
 
   /** Raises the times of the sources. Returns true if the task must pass on more closed windows before any record. */
   advance(): boolean {
+    for (const { source, isAtEnd } of this.#inputs) if (isAtEnd) this.#task.noteEnd(source);
+    this.#warnOfFuture();
     if (this.#followed.length === 0) return false;
     for (const queue of this.#followed) {
-      const { source, cursor, headTimeMs } = queue;
+      const { source, cursor } = queue;
       const mark = this.#watch.board.markAt(source.name, this.#partition, cursor);
       const heldMs = queue instanceof SortedQueue ? queue.earliestMs() : Number.POSITIVE_INFINITY;
       if (mark !== undefined) this.#task.raiseTime(source, Math.min(mark.timeMs, heldMs));
-      // A sparse source would otherwise hold the time back until the others have reached its next record.
-      if (headTimeMs !== undefined && !source.isInternal) this.#task.raiseTime(source, headTimeMs);
     }
-    this.#warnOfFuture();
     return this.#task.advance();
   }
 
@@ -98,6 +101,12 @@ export class TaskTime {
     return true;
   }
 
+  /** Must be called before each record. */
+  choose(next: SourceQueue): void {
+    for (const queue of this.#inputs)
+      if (queue !== next && queue.headTimeMs !== undefined) this.#task.noteWaiting(queue.source, queue.headTimeMs);
+  }
+
   /** Must be called after each record. */
   processed({ source }: SourceQueue, message: Message): void {
     if (!this.#lead?.count()) return;
@@ -108,10 +117,10 @@ export class TaskTime {
 
   #warnOfFuture(): void {
     const { clock, logger } = this.#context;
-    const timestampMs = this.#task.streamTimeMs;
-    if (this.#hasWarned || timestampMs <= clock.wallMs() + FUTURE_MS_MAX) return;
+    const timestampMs = this.#task.largestMs;
+    if (this.#hasWarned || this.#inputs.length === 0 || timestampMs <= clock.wallMs() + STEP_MS_MAX) return;
     this.#hasWarned = true;
-    const topics = this.#followed.map(({ topic }) => topic);
+    const topics = this.#inputs.map(({ topic }) => topic);
     logger.warn('streams.time_in_future', { topics, partition: this.#partition, timestampMs });
   }
 }

@@ -35,7 +35,8 @@ export function readTopic<K, V>(
     const names = Object.keys(PARTITIONERS).join(', ');
     throw new TopologyError(`the partitioner of ${from.name} must be one of ${names}, not ${String(partitioner)}`);
   }
-  const extract = options.timestamp && timeExtractor(labelOf({ anchor: from.name }, 'timestamp'), options.timestamp);
+  const given = isGlobal ? anyTime : options.timestamp;
+  const extract = given && timeExtractor(labelOf({ anchor: from.name }, 'timestamp'), given);
   const outlet: OwnOutlet<K | null, V | null> = graph.add({
     kind,
     inputs: [],
@@ -45,6 +46,11 @@ export function readTopic<K, V>(
   const placement = hasSchema((from.declared ?? from).key) ? undefined : { partitioner, isChecked: from.isInternal };
   const { key, value, name: anchor } = from;
   return { graph, outlet, key, value, origins: [from], time: timeOfSource(from), placement, anchor };
+}
+
+/** No step needs the time of a global row, so one without a time is kept too. */
+function anyTime(_value: unknown, _key: unknown, { timestamp }: Message): number {
+  return isTimestamp(timestamp) ? timestamp : 0;
 }
 
 /** A record without a valid time is dropped. A time of another type is an error instead, or all records would be. */
@@ -71,7 +77,8 @@ function sourceReader<K, V>(
 ): SourceReader {
   const decodeKey = sourceDecoder(task, from, 'key', (from.declared ?? from).key);
   const decodeValue = sourceDecoder(task, from, 'value', (from.declared ?? from).value);
-  const progress = from.isInternal ? undefined : task.sourceTimes.get(from.name);
+  // Feeders race in a repartition topic, so only marks tell its time.
+  const own = from.isInternal ? undefined : task.sourceTimes.get(from.name);
   // The runtime asks for the time of a record before it passes it. The record is decoded once for both.
   let decoded: Message | undefined;
   let key: K | null = null;
@@ -101,11 +108,12 @@ function sourceReader<K, V>(
       decode(message);
       decoded = undefined;
       if (!isTimestamp(timestamp)) return task.drop(from.name, 'no-timestamp');
-      progress?.note(timestamp);
+      own?.note(timestamp, message.timestamp);
+      if (timestamp > task.largestMs) task.largestMs = timestamp;
       if (message.headers.length > 0) takeFeederTime(task, from);
       const before = task.streamTimeMs;
       if (timestamp > before) {
-        task.streamTimeMs = timestamp;
+        task.streamTimeMs = own ? Math.max(before, Math.min(timestamp, own.timeMs)) : timestamp;
         task.onUndo(() => {
           task.streamTimeMs = before;
         });

@@ -3,7 +3,7 @@
 
 import type { Message, RecordHeader } from '@moldau/client';
 import { Failure } from './failure.ts';
-import { Progress } from './progress.ts';
+import { PartitionTime } from './partition-time.ts';
 import { Schedules } from './schedules.ts';
 import type { DroppedRecord, DropReason, Output, TaskHost } from './task.ts';
 import type { TopicRef } from './topic-ref.ts';
@@ -26,13 +26,14 @@ export class TaskContext {
   readonly advancers: (() => void)[] = [];
   /** Names of the topics whose time a step follows. */
   readonly followed: ReadonlySet<string>;
-  /** The times of the followed sources of this task. */
-  readonly sourceTimes: Map<string, Progress> = new Map();
+  /** The times of the sources of which this task has a partition. */
+  readonly sourceTimes: Map<string, PartitionTime> = new Map();
   readonly feeds: { readonly tag: string; progressMs(): number }[] = [];
   readonly processors: { readonly setBackMs: number }[] = [];
   /** Whether a step has more closed windows than it has passed on. */
   isReleasing = false;
   streamTimeMs = -1;
+  largestMs = -1;
   /** The progress of the current record's feeder when it sent the record, if that was later; otherwise -1. */
   feederTimeMs = -1;
   input: Message | undefined;
@@ -52,12 +53,11 @@ export class TaskContext {
   constructor(host: TaskHost, followed: ReadonlySet<string>) {
     this.host = host;
     this.followed = followed;
-    for (const [source, { streamTimeMs, timeMs = -1 }] of host.time.reports) {
+    for (const [source, { streamTimeMs, timeMs = -1, jumpMs }] of host.time.reports) {
       this.streamTimeMs = Math.max(this.streamTimeMs, streamTimeMs);
-      if (!followed.has(source)) continue;
-      const progress = new Progress(host.time);
-      progress.raise(timeMs);
-      this.sourceTimes.set(source, progress);
+      // Only a followed source has a time of its own in the commit.
+      const startMs = followed.has(source) || host.time.reports.size > 1 ? timeMs : streamTimeMs;
+      this.sourceTimes.set(source, new PartitionTime(host.time, { timeMs: startMs, jumpMs }));
     }
   }
 

@@ -43,7 +43,7 @@ export interface TimeHost {
   readonly quietAfterMs: number;
   /** A clock that never goes back. */
   nowMs(): number;
-  /** Timestamps after it are not trusted. */
+  /** The wall clock plus `FUTURE_MS_MAX`, or Infinity without one. Timestamps after it are not trusted. */
   horizonMs(): number;
 }
 
@@ -92,13 +92,19 @@ export interface StateEntry<K = unknown, V = unknown> {
 
 /** The steps of a subtopology for one partition. It is synchronous, and reaches the outside only through its host. */
 export interface Task {
-  /** The largest timestamp that it has processed, in ms; -1 if there is none. */
+  /** The largest timestamp that it has processed, without jumps that are in doubt, in ms; -1 if there is none. */
   readonly streamTimeMs: number;
+  /** The same with them, since the task began. */
+  readonly largestMs: number;
   /** Returns the event time of a record, by which the runtime merges the sources of a task. */
   timeOf(source: TopicRef, message: Message): number;
+  /** Notes the time of the next record of a source, which waits while other sources go first. */
+  noteWaiting(source: TopicRef, timeMs: number): void;
   process(source: TopicRef, message: Message): void;
   /** Notes that no further record of a source is before this time. */
   raiseTime(source: TopicRef, timeMs: number): void;
+  /** Notes that it has processed all records that a source has for now. */
+  noteEnd(source: TopicRef): void;
   /** Lets the steps follow the time of the sources. Returns true if closed windows remain for the next call. */
   advance(): boolean;
   /** Returns what to commit with the offset of a source. It holds for all that the task has sent so far. */

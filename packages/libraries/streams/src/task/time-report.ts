@@ -7,6 +7,8 @@ export interface TimeReport {
   readonly streamTimeMs: number;
   /** The time of this source. undefined if no step follows it, and in the commit of an older version. */
   readonly timeMs: number | undefined;
+  /** A later time of this source, which is still in doubt. */
+  readonly jumpMs?: number | undefined;
   /** The most by which a processor of the task has set a timestamp back. */
   readonly setBackMs: number;
   /** The progress of the task in the repartition topics that it writes, by their tags. */

@@ -46,14 +46,14 @@ export class DriverTime {
   /** Lets all partitions become quiet, without a turn of the wall clock. Returns whether a step may notice that. */
   wait(tasks: readonly DrivenTask[]): boolean {
     const waitsForOthers = this.#plan.carried.size > 0 || tasks.some(({ partition }) => partition > 0);
-    if (!waitsForOthers || !Number.isFinite(this.#quietAfterMs)) return false;
-    this.#waitedMs += this.#quietAfterMs;
+    const hasJump = tasks.some(({ task, sources }) => sources.some((each) => task.report(each).jumpMs !== undefined));
+    if (!waitsForOthers && !hasJump) return false;
+    this.#waitedMs += Number.isFinite(this.#quietAfterMs) ? this.#quietAfterMs : QUIET_AFTER_MS;
     return true;
   }
 
   /** Passes time on by one step. Returns whether anything has changed. */
   advance(tasks: readonly DrivenTask[], endOf: (source: TopicRef, partition: number) => bigint): boolean {
-    if (this.#plan.followed.size === 0) return false;
     const look = () =>
       tasks.flatMap(({ partition, sources, task }) =>
         sources.map((source) => {
@@ -67,8 +67,10 @@ export class DriverTime {
     const wallMs = this.#wallClockMs();
     this.#board.observe(before, { nowMs: wallMs + this.#waitedMs, wallMs, horizonMs: Number.POSITIVE_INFINITY });
     for (const { partition, sources, task } of tasks) {
-      for (const source of sources)
+      for (const source of sources) {
+        task.noteEnd(source);
         task.raiseTime(source, this.#board.markAt(source.name, partition, endOf(source, partition))?.timeMs ?? -1);
+      }
     }
     const isReleasing = tasks.map(({ task }) => task.advance()).includes(true);
     return isReleasing || timesOf(look()) !== timesOf(before);

@@ -126,7 +126,8 @@ export class TestDriver implements Disposable {
     if (!this.#topology.subtopologies.some(({ sinks }) => sinks.some((sink) => isSame(sink, ref)))) {
       throw new TopologyError(`the topology does not write topic ${topic.name}`);
     }
-    if (this.#time.wait(this.#running)) this.#settle({ commits: true });
+    // The first wait lets a jump in time count, and the second passes it on to quiet partitions.
+    for (let count = 0; count < 2 && this.#time.wait(this.#running); count++) this.#settle({ commits: true });
     return (this.#unread.get(topic.name)?.splice(0) ?? []).map(
       ({ key, value, topic: name, partition, offset, timestamp, headers }) => ({
         topic: name,
@@ -176,6 +177,7 @@ export class TestDriver implements Disposable {
         this.#host(running.partition, this.#time.hostOf(running.sources, running.task)),
       );
     }
+    this.#settle({ commits: false });
   }
 
   [Symbol.dispose](): void {

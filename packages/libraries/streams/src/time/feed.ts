@@ -1,6 +1,6 @@
 import { utf8DecodeLossy, utf8Encode } from '@moldau/base';
 import type { RecordHeader } from '@moldau/client';
-import { Activity, Progress } from '../task/progress.ts';
+import { Activity } from '../task/progress.ts';
 import type { TaskContext } from '../task/task-context.ts';
 import { tagOf } from '../task/time-report.ts';
 import { type FlowTime, isCarried } from '../topology/flow-time.ts';
@@ -15,7 +15,7 @@ export class Feed {
   readonly #input: FlowTime;
   readonly #isCarried: boolean;
   /** As for the time of a step, records that a filter has removed count only when no others come. */
-  readonly #sent: Progress;
+  #sentMs = -1;
   readonly #activity: Activity;
 
   constructor(task: TaskContext, topic: string, input: FlowTime) {
@@ -24,8 +24,8 @@ export class Feed {
     this.#task = task;
     this.#input = input;
     this.#isCarried = isCarried(input);
-    this.#sent = new Progress(time);
-    for (const { progress } of time.reports.values()) this.#sent.note(progress.get(this.tag) ?? -1);
+    for (const { progress } of time.reports.values())
+      this.#sentMs = Math.max(this.#sentMs, progress.get(this.tag) ?? -1);
     this.#activity = new Activity(time.nowMs(), time.quietAfterMs);
     task.feeds.push(this);
   }
@@ -36,8 +36,8 @@ export class Feed {
     let progressMs = task.feederTimeMs;
     if (!this.#isCarried) {
       this.#activity.hasRecords = true;
-      this.#sent.note(timestamp);
-      if (timestamp < this.#sent.timeMs) progressMs = Math.min(this.#sent.timeMs, this.#input.of(task));
+      if (timestamp < this.#sentMs) progressMs = Math.min(this.#sentMs, this.#input.of(task));
+      else this.#sentMs = timestamp;
     }
     if (progressMs <= timestamp) return task.headers;
     return [...task.headers, { name: TIME_HEADER, value: utf8Encode(String(progressMs)) }];
@@ -46,8 +46,8 @@ export class Feed {
   progressMs(): number {
     const inputMs = this.#input.of(this.#task);
     if (this.#isCarried) return inputMs;
-    if (this.#activity.isQuiet(this.#task.host.time.nowMs())) this.#sent.note(inputMs);
-    return Math.min(inputMs, this.#sent.value);
+    if (this.#activity.isQuiet(this.#task.host.time.nowMs())) this.#sentMs = Math.max(this.#sentMs, inputMs);
+    return Math.min(inputMs, this.#sentMs);
   }
 }
 

@@ -49,7 +49,7 @@ export class ProcessorTime {
   /** @param currentMs the time of the record or punctuation that it handles */
   noteForward(timestamp: number, { currentMs }: { readonly currentMs: number }): void {
     // The time of a punctuation by the wall clock is no event time.
-    const behindMs = Math.min(currentMs, this.#task.streamTimeMs) - timestamp;
+    const behindMs = Math.min(currentMs, Math.max(this.#task.streamTimeMs, this.#task.largestMs)) - timestamp;
     if (behindMs > 0) this.#task.feederTimeMs = -1;
     if (behindMs > 0 || this.setBackMs > 0)
       this.setBackMs = Math.max(1, timestamp >= this.#forwardedMs ? behindMs : this.setBackMs);

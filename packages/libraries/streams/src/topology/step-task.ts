@@ -26,19 +26,29 @@ export function createTask(
     get streamTimeMs() {
       return task.streamTimeMs;
     },
+    get largestMs() {
+      return task.largestMs;
+    },
     get cachedCount() {
       return task.dirtyCount;
     },
     timeOf: (source, message) => readerOf(source).timeOf(message),
+    noteWaiting({ name }, timeMs) {
+      task.sourceTimes.get(name)?.noteWaiting(timeMs);
+    },
     process(source, message) {
       task.attempt(message, readerOf(source).process);
       task.streamSchedules.runDue(task.streamTimeMs);
       if (task.cacheBytes > cacheBytesMax) flush();
     },
-    raiseTime({ name, isInternal }, timeMs) {
+    raiseTime({ name }, timeMs) {
+      task.sourceTimes.get(name)?.raise(timeMs);
+    },
+    noteEnd({ name }) {
       const time = task.sourceTimes.get(name);
-      // The feeders of a repartition topic have checked their times.
-      if (isInternal || timeMs <= host.time.horizonMs()) time?.raise(timeMs);
+      if (!time?.noteEnd()) return;
+      task.streamTimeMs = Math.max(task.streamTimeMs, time.timeMs);
+      task.streamSchedules.runDue(task.streamTimeMs);
     },
     advance() {
       task.isReleasing = false;
@@ -49,9 +59,12 @@ export function createTask(
       const progress = new Map<string, number>();
       for (const feed of task.feeds)
         progress.set(feed.tag, Math.min(feed.progressMs(), progress.get(feed.tag) ?? Number.POSITIVE_INFINITY));
+      const { timeMs, jumpMs } = task.sourceTimes.get(name) ?? {};
       return {
-        streamTimeMs: task.streamTimeMs,
-        timeMs: task.sourceTimes.get(name)?.timeMs,
+        // -1 would say that it has processed no record.
+        streamTimeMs: Math.max(task.streamTimeMs, Math.min(0, task.largestMs)),
+        timeMs: followed.has(name) ? timeMs : undefined,
+        jumpMs,
         setBackMs: Math.max(0, ...task.processors.map(({ setBackMs }) => setBackMs)),
         progress,
       };

@@ -18,7 +18,7 @@ import { decoderOf, encoderOf } from '../task/failure.ts';
 import type { StateEntry, StoreReader } from '../task/task.ts';
 import { perTask } from '../task/task-context.ts';
 import { StepTime } from '../time/step-time.ts';
-import { type FlowTime, heldTime, isCarried } from '../topology/flow-time.ts';
+import { type FlowTime, isCarried, timeAfterWindows } from '../topology/flow-time.ts';
 import type { Receive } from '../topology/graph.ts';
 import type { Windowed, WindowedCodec } from './windowed.ts';
 
@@ -90,7 +90,7 @@ export function windowedTable<K, V, A>(
   const step = { kind, stores: [spec], time: isClosing ? flow.time : undefined };
   const table = extend<K, V, Windowed<K>, A | null>(flow, step, (next, task) => {
     const streamTime = timeOf(task);
-    if (isClosing) task.onAdvance(() => void streamTime.follow());
+    if (isClosing) task.onAdvance(() => streamTime.follow());
     const store = new TimeStore(new StoreAccess(task, name), shape, streamTime);
     const { receive, lookup } = open({
       store,
@@ -108,7 +108,7 @@ export function windowedTable<K, V, A>(
   });
   const time: FlowTime = {
     // A later step must not pass a window on that this one has not closed.
-    ...heldTime(flow.time, (task) => (isClosing ? timeOf(task).value : Number.POSITIVE_INFINITY)),
+    ...timeAfterWindows(flow.time, (task) => (isClosing ? timeOf(task).value : Number.POSITIVE_INFINITY)),
     windowMs: shape.windowMs,
     needClosing() {
       isClosing = true;

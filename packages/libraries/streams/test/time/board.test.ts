@@ -1,7 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { streams, string, tumbling } from '../../src/index.ts';
 import { decodeMetadata, encodeMetadata } from '../../src/runtime/offset-metadata.ts';
-import { Progress } from '../../src/task/progress.ts';
 import { tagOf } from '../../src/task/time-report.ts';
 import { Marks } from '../../src/time/marks.ts';
 import { TimeBoard } from '../../src/time/time-board.ts';
@@ -91,15 +90,6 @@ describe('time board', () => {
     const times = Array.from({ length: 10_001 }, (_, offset) => marks.at(BigInt(offset))?.timeMs ?? -1);
     expect(new Set(times).size).toBe(128);
     expect(times.every((timeMs, offset) => timeMs <= offset && timeMs > offset - 250)).toBe(true);
-  });
-
-  test('a time beyond the horizon counts only until the next record', () => {
-    const progress = new Progress({ horizonMs: () => 100 });
-    const values = [50, 9_999, 60].map((timestamp) => {
-      progress.note(timestamp);
-      return progress.value;
-    });
-    expect(values).toEqual([50, 9_999, 60]);
   });
 });
 

@@ -12,6 +12,7 @@ import {
   topic,
   tumbling,
 } from '../../src/index.ts';
+import { WITNESS_COUNT } from '../../src/task/partition-time.ts';
 import { LEAD_COUNT_MAX } from '../../src/time/lead.ts';
 import { LEFT, OUT, pair } from '../dsl/scenario.ts';
 import { COUNTS, metric, stage, until, WORDS } from '../runtime/stage.ts';
@@ -51,7 +52,7 @@ describe('event time on a cluster', () => {
   ] as const)('two partitions with the times 0 and 1 h lose no record: %s, %s', async (protocol, guarantee) => {
     const on = await stage({ protocol });
     for (const partition of [0, 1]) await send(on, partition, 0, HOUR_MS);
-    const app = await on.run(windowing({ isFinal: true }), { guarantee });
+    const app = await on.run(windowing({ isFinal: true }), { guarantee, quietAfterMs: 500 });
     await until(on.totals).toEqual({ a0: 2 });
     for (const partition of [0, 1]) await send(on, partition, 2 * HOUR_MS);
     await until(on.totals).toEqual({ a0: 2, a60: 2 });
@@ -131,14 +132,16 @@ describe('event time on a cluster', () => {
     const on = await stage({ settings: { 'log.message.timestamp.after.max.ms': 2_000 * HOUR_MS } });
     await send(on, 0, 0, 1_000 * HOUR_MS, 1, HOUR_MS);
     await send(on, 1, 2, HOUR_MS);
-    await on.run(windowing({ isFinal: true }));
+    await on.run(windowing({ isFinal: true }), { quietAfterMs: 500 });
     await until(on.totals).toEqual({ a0: 3 });
     expect(on.logged('streams.time_in_future')[0]).toMatchObject({ timestampMs: BASE_MS + 1_000 * HOUR_MS });
   });
 
   test('late records of a backlog are logged once, go to their topic, and are counted across restarts', async () => {
     const on = await stage();
-    await send(on, 0, HOUR_MS, 1, 2, 3);
+    for (let count = 0; count < WITNESS_COUNT; count++)
+      on.producer.enqueue('words', { key: 'a', value: 'a', partition: 0, timestamp: BASE_MS + HOUR_MS });
+    await send(on, 0, 1, 2, 3);
     const dropped = on.watch('other', string());
     const options = { deadLetterTopic: 'other' };
     const first = await on.run(windowing(), options);
@@ -225,7 +228,7 @@ describe('event time on a cluster', () => {
       }),
     );
     for (const partition of [0, 1]) await send(on, partition, 1, HOUR_MS);
-    await on.run(windowing({ isFinal: true }));
+    await on.run(windowing({ isFinal: true }), { quietAfterMs: 500 });
     await until(on.totals).toEqual({ a0: 3 });
   });
 

@@ -142,6 +142,7 @@ export class World {
         position++;
       }
       positions.set(source.name, position);
+      if (position === this.#logOf(source.name, partition).length) task.noteEnd(source);
       const mark = this.#instances[instance]?.board.markAt(source.name, partition, BigInt(position));
       task.raiseTime(source, mark?.timeMs ?? -1);
       while (task.advance());
