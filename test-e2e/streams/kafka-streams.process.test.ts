@@ -11,7 +11,7 @@ import { installKafkaStreams } from '../interop/install.ts';
 import { sized } from '../support/tier.ts';
 import { until } from '../support/until.ts';
 import { CASES, type Case, Steps } from './kafka-streams/cases.ts';
-import { inputsOf } from './kafka-streams/inputs.ts';
+import { type Input, inputsOf } from './kafka-streams/inputs.ts';
 import { KafkaStreams } from './kafka-streams/kafka-streams.ts';
 
 /* Kafka Streams and @moldau/streams run the same topologies on the same input. Their outputs must have the same bytes. */
@@ -69,6 +69,20 @@ test.for(Object.entries(CASES))(
     }
   },
 );
+
+test('Kafka Streams, test drivers: it drops the records after one with a wrong clock, and Moldau counts them', async (context) => {
+  if (installed.missing !== undefined) return context.skip(installed.missing);
+  const inputs = [0, 50 * 60_000, 10, 20].map(
+    (timestamp): Input => ({ side: 'left', key: 'a', value: 'a 1', timestamp }),
+  );
+  const builder = streams();
+  const steps = new Steps(builder, 'tumbling');
+  CASES['tumbling']?.add(steps);
+  using driver = new TestDriver(builder.build(), { partitions: 1 });
+  driver.pipe(steps.input('left'), inputs);
+  expect(driver.read(steps.output(bytes(), bytes()))).toHaveLength(4);
+  expect(await kafka.drive('tumbling', inputs)).toHaveLength(2);
+});
 
 describe.skipIf(installed.missing !== undefined)('Kafka Streams, one cluster', () => {
   let outputs: readonly Message[];
