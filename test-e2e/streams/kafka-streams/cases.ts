@@ -31,6 +31,8 @@ export interface Case {
   readonly isJoin?: true;
   /** Whether its input stays within the grace. Kafka Streams counts a later record in some of its results, and not in others. */
   readonly isTimely?: boolean;
+  /** Whether its input is in the order of time. Otherwise Kafka Streams joins the newest row, and not that of the time. */
+  readonly isInOrder?: true;
   add(steps: Steps): void;
 }
 
@@ -44,6 +46,7 @@ const TOTAL = {
 const pair = (left: string | null, right: string | null): string => `${left}+${right}`;
 const updates = (add: Case['add']): Case => ({ determined: 'updates', add });
 const join = (add: Case['add']): Case => ({ determined: 'updates', isJoin: true, add });
+const tableJoin = (add: Case['add']): Case => ({ ...join(add), isInOrder: true });
 const outerJoin = (add: Case['add']): Case => ({ determined: 'pairs', isJoin: true, isTimely: true, add });
 
 export const CASES: Readonly<Record<string, Case>> = {
@@ -121,8 +124,8 @@ export const CASES: Readonly<Record<string, Case>> = {
       .outerJoin(it.stream('right'), pair, { within: { before: 20, after: 60 }, grace: GRACE_MS })
       .to(it.texts),
   ),
-  'stream-table-inner': join((it) => it.stream('left').joinTable(it.table('right'), pair).to(it.texts)),
-  'stream-table-left': join((it) => it.stream('left').leftJoinTable(it.table('right'), pair).to(it.texts)),
+  'stream-table-inner': tableJoin((it) => it.stream('left').joinTable(it.table('right'), pair).to(it.texts)),
+  'stream-table-left': tableJoin((it) => it.stream('left').leftJoinTable(it.table('right'), pair).to(it.texts)),
   'global-inner': join((it) => it.stream('left').joinGlobal(it.global(), reference, pair).to(it.texts)),
   'global-left': join((it) => it.stream('left').leftJoinGlobal(it.global(), reference, pair).to(it.texts)),
   'table-table-inner': join((it) => it.table('left').join(it.table('right'), pair).to(it.texts)),

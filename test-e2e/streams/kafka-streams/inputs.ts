@@ -27,14 +27,14 @@ const STEP = fc.record({
 });
 
 /** Returns records with disorder, tombstones and missing keys. With an even seed, time begins at 0. */
-export function inputsOf({ isJoin, isTimely }: Case, seed: number, count: number): Input[] {
+export function inputsOf({ isJoin, isTimely, isInOrder }: Case, seed: number, count: number): Input[] {
   let nowMs = seed % 2 === 0 ? 0 : Date.UTC(2024, 0);
   const inputs = fc
     .sample(STEP, { seed, numRuns: count, unbiased: true })
     .map(({ advanceTicks, delayTicks, ...record }) => {
       nowMs += advanceTicks * TICK_MS;
       const delayMs = isTimely ? (delayTicks * TICK_MS) % GRACE_MS : delayTicks * TICK_MS;
-      return { ...record, timestamp: Math.max(0, nowMs - delayMs) };
+      return { ...record, timestamp: isInOrder ? nowMs : Math.max(0, nowMs - delayMs) };
     });
   // These close the windows in each partition.
   const last = KEYS.map((key): Input => ({ side: 'left', key, value: 'a 1', timestamp: nowMs + 1_000 }));

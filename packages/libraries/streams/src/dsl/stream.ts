@@ -234,7 +234,7 @@ export class Stream<K, V> {
     );
   }
 
-  /** Joins each record with the current row of its key. Changes of the table have no result. */
+  /** Joins each record with the row that its key had at the record's time. Changes of the table have no result. */
   joinTable<R, Out>(
     table: Table<NonNullable<K>, R>,
     joiner: Joiner<NonNullable<V>, R, Out>,
@@ -252,7 +252,7 @@ export class Stream<K, V> {
     return new Stream(joinStreamTable(withNulls(this.flow), table.flow, { both: joiner, left: joiner }, options.name));
   }
 
-  /** Joins each record with the row whose key the selector returns. */
+  /** Joins each record with the newest row whose key the selector returns. */
   joinGlobal<G, R, Out>(
     table: GlobalTable<G, R>,
     selector: (value: NonNullable<V>, key: K) => NoInfer<G> | null | undefined,

@@ -1,4 +1,4 @@
-import { checkSameBuilder, extend, type Flow, isPresent, labelOf, type TableFlow } from '../steps/flow.ts';
+import { checkSameBuilder, EXPIRED, extend, type Flow, isPresent, labelOf, type TableFlow } from '../steps/flow.ts';
 import { checkPlacement, partitionerTo } from '../steps/placement.ts';
 import type { GlobalTable } from '../steps/tables.ts';
 import { keepKeyed, keepValued, repartition } from '../steps/topics.ts';
@@ -7,7 +7,7 @@ import type { TaskContext } from '../task/task-context.ts';
 import type { Receive } from '../topology/graph.ts';
 import { arePlacedDifferently, commonKey, guardedJoiners, type Joiners, kindOf } from './joiners.ts';
 
-/** Joins each record with the row that its key has at that moment. */
+/** Joins each record with the row that its key had at the time of the record. */
 export function joinStreamTable<K, L, R, Out>(
   stream: Flow<K | null, L | null>,
   table: TableFlow<K, R>,
@@ -22,15 +22,24 @@ export function joinStreamTable<K, L, R, Out>(
     ? checkPlacement(usable, name)
     : repartition(usable, name, { partitioner: partitionerTo(table, name) });
   input.graph.copartition([...input.origins, ...table.origins]);
-  const step = { kind: `${kindOf(joiners)}Table`, inputs: [table.outlet.step], tableTime: table.time };
+  const step = {
+    kind: `${kindOf(joiners)}Table`,
+    inputs: [table.outlet.step],
+    time: input.time,
+    tableTime: table.time,
+  };
   const joined = extend<K | null, L, K | null, Out>(input, step, (next, task) => {
     const read = table.lookup(task);
     return lookUpAndJoin(
       { task, name, joiners, next },
       (_value, rowKey) => rowKey,
-      (rowKey: K) => read(rowKey).value,
+      (rowKey: K, atMs) => {
+        const row = read(rowKey, atMs);
+        return row === EXPIRED ? undefined : row.value;
+      },
     );
   });
+  table.needHistory?.(input.time);
   return { ...joined, key };
 }
 
@@ -53,17 +62,19 @@ export function joinStreamGlobal<K, L, G, R, Out>(
   return { ...joined, key: stream.key };
 }
 
+/** @param read returns undefined if the row of that time is no longer known */
 function lookUpAndJoin<K, L, G, R, Out>(
   step: { task: TaskContext; name: string; joiners: Joiners<L, R, Out>; next: Receive<K, Out> },
   select: (value: L, key: K) => G | null | undefined,
-  read: (key: G) => R | null,
+  read: (key: G, atMs: number) => R | null | undefined,
 ): Receive<K, L> {
   const { task, name, next } = step;
   const { both, left } = guardedJoiners(name, step.joiners);
   return (key, value, timestamp) => {
     const rowKey = select(value, key);
-    const row = isPresent(rowKey) ? read(rowKey) : null;
-    if (row !== null) next(key, both(value, row), timestamp);
+    const row = isPresent(rowKey) ? read(rowKey, timestamp) : null;
+    if (row === undefined) task.drop(name, 'late');
+    else if (row !== null) next(key, both(value, row), timestamp);
     else if (left) next(key, left(value, null), timestamp);
     else if (!isPresent(rowKey)) task.ignore(name, 'no-key');
   };

@@ -2,6 +2,7 @@
 // records are counted behind a repartition topic, so these checks come before any task runs.
 import { STREAMS_OFFSET_PREFIX } from '@moldau/base';
 import { type Client, type CommittedOffset, MoldauError, type PartitionName, partitionKey } from '@moldau/client';
+import { HISTORY_LAYOUT } from '../stores/table-history.ts';
 import type { Manifest } from './manifest.ts';
 import type { Settings } from './options.ts';
 import type { KnownTopic } from './plan.ts';
@@ -11,6 +12,7 @@ import { readLogs } from './read-logs.ts';
 /** A store of the topology that starts. */
 export interface PlannedStore {
   readonly name: string;
+  readonly layout: string;
   readonly changelog: string;
   readonly sources: readonly string[];
   readonly inputs: readonly string[];
@@ -56,9 +58,9 @@ export async function emptyStores(
 
 /** Returns a reason for each empty store that would lack the records before the committed offsets. */
 export function undeclaredStores(empty: readonly PlannedStore[], past: Past, settings: Settings): readonly string[] {
-  return empty.flatMap(({ name, inputs }) => {
+  return empty.flatMap(({ name, layout, inputs }) => {
     const read = past.offsets.find(({ topic, offset = 0n }) => offset > 0n && inputs.includes(topic));
-    if (read === undefined || settings.emptyStores.includes(name)) return [];
+    if (read === undefined || layout === HISTORY_LAYOUT || settings.emptyStores.includes(name)) return [];
     const advice = `run "moldau streams reset ${settings.applicationId}", or add "${name}" to emptyStores`;
     return `store ${name} is new or has lost its changelog, so it would lack the records of ${read.topic} that are already processed: ${advice}`;
   });

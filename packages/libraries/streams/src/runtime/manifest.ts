@@ -3,6 +3,7 @@
  * as JSON. The next topology is compared with it, so that an edit cannot lose or misread state unnoticed.
  */
 import { utf8Decode } from '@moldau/base';
+import { HISTORY_LAYOUT } from '../stores/table-history.ts';
 import { TopologyError } from '../topology-error.ts';
 
 /** Version of the format. */
@@ -70,7 +71,7 @@ export function conflictsOf(
     const next = stores.find((store) => store.name === name);
     const advice = `give the store a new name and add "${name}" to retiredStores, or delete the topic ${changelog}`;
     if (next === undefined) {
-      if (sources.length === 0 || retired.includes(name)) return [];
+      if (sources.length === 0 || layout === HISTORY_LAYOUT || retired.includes(name)) return [];
       return `store ${name} has state, but is no longer in the topology: give its step this name again, or add "${name}" to retiredStores`;
     }
     if (sources.length === 0) return `store ${name} was retired, so its state lacks the records since then: ${advice}`;

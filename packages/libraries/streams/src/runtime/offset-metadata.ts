@@ -12,7 +12,6 @@ import type { Place } from '../time/place.ts';
 const PROGRESS_PREFIX = 'to.';
 const POSITION_PREFIX = 'at.';
 const SENT_PREFIX = 'sent.';
-const DONE_PREFIX = 'done.';
 const HISTORY_FIELDS = ['cleanOffset', 'currentAtMs', 'missedDeletionsAtMs', 'accepted'] as const;
 
 /** The records of a sorted topic that are processed, although they are not below the committed offset. */
@@ -38,8 +37,7 @@ export interface OffsetMetadata extends TimeReport, HistoryMark {
   readonly next?: Place | undefined;
   /** For one source of a task: the last place that it has sent to each sorted topic, by the tag of its name. */
   readonly sent?: ReadonlyMap<string, Place>;
-  /** By the tag of this topic's id. */
-  readonly done?: ReadonlyMap<string, Done>;
+  readonly done?: Done | undefined;
   /** Records of this partition that steps have dropped. */
   readonly dropped: ReadonlyMap<DropReason, number>;
 }
@@ -53,7 +51,7 @@ export function encodeMetadata({
   positions,
   next,
   sent = new Map(),
-  done = new Map(),
+  done,
   dropped,
   ...history
 }: OffsetMetadata): string {
@@ -65,7 +63,7 @@ export function encodeMetadata({
   for (const [tag, offset] of positions) text += ` ${POSITION_PREFIX}${tag}=${offset}`;
   if (next !== undefined) text += ` next=${textOf(next)}`;
   for (const [tag, place] of sent) text += ` ${SENT_PREFIX}${tag}=${textOf(place)}`;
-  for (const [tag, { through, end }] of done) text += ` ${DONE_PREFIX}${tag}=${textOf(through)}:${through.at}:${end}`;
+  if (done !== undefined) text += ` done=${textOf(done.through)}:${done.through.at}:${done.end}`;
   for (const reason of DROP_REASONS) if (dropped.has(reason)) text += ` ${reason}=${dropped.get(reason)}`;
   for (const name of HISTORY_FIELDS) if (history[name] !== undefined) text += ` ${name}=${history[name]}`;
   return `${text} ${OBEYS_ADDRESSES}`;
@@ -76,16 +74,17 @@ function textOf({ timeMs, lane, offset }: Place): string {
 }
 
 function placesIn(text: string): Pick<OffsetMetadata, 'next' | 'sent' | 'done'> {
-  const [sent, done] = [new Map<string, Place>(), new Map<string, Done>()];
+  const sent = new Map<string, Place>();
+  let done: Done | undefined;
   let next: Place | undefined;
   for (const [, name = '', numbers = ''] of text.matchAll(/(?<= )([\w.]+)=((?:-1|\d{1,16})(?::\d{1,16}){2,4})\b/g)) {
     const [timeMs = -1, lane = 0, offset = 0, at = 0, end = 0] = numbers.split(':').map(Number);
     const place = { timeMs, lane, offset };
     if (name === 'next') next = place;
     if (name.startsWith(SENT_PREFIX)) sent.set(name.slice(SENT_PREFIX.length), place);
-    if (name.startsWith(DONE_PREFIX)) done.set(name.slice(DONE_PREFIX.length), { through: { ...place, at }, end });
+    if (name === 'done') done = { through: { ...place, at }, end };
   }
-  return { ...(next && { next }), ...(sent.size > 0 && { sent }), ...(done.size > 0 && { done }) };
+  return { ...(next && { next }), ...(sent.size > 0 && { sent }), ...(done && { done }) };
 }
 
 /** Ignores the fields that it does not know. */

@@ -14,6 +14,7 @@ import { DEFAULT_PARTITIONER, partitionIn } from '../task/partitioner.ts';
 import type { DroppedRecord, Output, Task } from '../task/task.ts';
 import { tagOf } from '../task/time-report.ts';
 import type { TopicRef } from '../task/topic-ref.ts';
+import { plausibleMs } from '../time/plausible.ts';
 import type { Subtopology } from '../topology/topology.ts';
 import { badRecordHandler } from './bad-records.ts';
 import type { Context } from './context.ts';
@@ -104,7 +105,8 @@ export class RunningTask {
     this.#partition = partition;
     this.#state = state;
     this.positions = start.sources;
-    const { horizonMs } = timeHostOf(context, new Map());
+    const clocks = timeHostOf(context, new Map());
+    const horizonMs = (): number => plausibleMs(clocks);
     this.#queues = subtopology.sources.flatMap((source) =>
       start.sources
         .filter(({ topic }) => topic === context.plan.names.of(source))

@@ -11,7 +11,7 @@ import { copyOf } from '../stores/layout.ts';
 import { Heap } from '../time/heap.ts';
 import type { OrderMark } from '../time/order-board.ts';
 import { BEFORE_ALL, comparePlaces, earlier, later, type Place, stampIn } from '../time/place.ts';
-import type { Done } from './offset-metadata.ts';
+import { type Done, decodeMetadata } from './offset-metadata.ts';
 import { bytesOf } from './read-logs.ts';
 import { type QueueStart, SourceQueue } from './source-queue.ts';
 
@@ -54,15 +54,14 @@ export class SortedQueue extends SourceQueue {
   /** At most the timestamps of the held records, and the number of records passed on since it was exact. */
   #earliest = { timestamp: Number.POSITIVE_INFINITY, staleCount: 0 };
 
-  constructor(
-    start: QueueStart,
-    options: { readonly done: Done | undefined; readonly seek: (offset: bigint) => void; readonly bytesMax?: number },
-  ) {
+  constructor(start: QueueStart, options: { readonly seek: (offset: bigint) => void; readonly bytesMax?: number }) {
     super(start);
     this.#seek = options.seek;
     this.#bytesMax = options.bytesMax ?? HELD_BYTES_MAX;
-    this.#through = options.done?.through ?? NO_TURN;
-    this.#readEnd = BigInt(options.done?.end ?? 0);
+    const { done } = decodeMetadata(start.metadata);
+    this.#through = done?.through ?? NO_TURN;
+    // After a forced failover or an unclean election, the log may be shorter than what was read.
+    this.#readEnd = BigInt(Math.min(done?.end ?? 0, Number(start.end)));
   }
 
   override get head(): Message | undefined {

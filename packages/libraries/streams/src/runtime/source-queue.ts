@@ -1,5 +1,6 @@
 import { Fifo } from '@moldau/base';
 import type { Message, PartitionName } from '@moldau/client';
+import { GRACE_MS_DEFAULT } from '../task/progress.ts';
 import type { DropReason, Task } from '../task/task.ts';
 import type { TopicRef } from '../task/topic-ref.ts';
 import type { Place } from '../time/place.ts';
@@ -11,6 +12,9 @@ import { bytesOf, type Cursor } from './read-logs.ts';
  * answered first. Without the limit, one partition without a leader would stop the others of its task.
  */
 export const FETCH_WAIT_MS_MAX = 30_000;
+
+/** A record has a wrong clock if so many after it are far behind it. One alone may be late itself. */
+const WITNESS_COUNT = 3;
 
 /** Where a queue begins. */
 export interface QueueStart extends Cursor {
@@ -94,10 +98,26 @@ export class SourceQueue implements PartitionName {
     if (head === undefined || this.#headPlace !== undefined) return this.#headPlace;
     const timeMs = task.timeOf(this.source, head);
     if (timeMs > this.#trustedMs) this.#trustedMs = this.#horizonMs();
-    if (timeMs > this.#largestMs && timeMs <= this.#trustedMs) this.#largestMs = timeMs;
+    if (timeMs > this.#largestMs && timeMs <= this.#trustedMs && !this.#isOutlier(timeMs, task))
+      this.#largestMs = timeMs;
     this.headTimeMs = timeMs;
     this.#headPlace = { timeMs: this.#largestMs, lane: this.lane, offset: Number(head.offset) };
     return this.#headPlace;
+  }
+
+  /** Whether the time of its head must not count, because it would hold up the records behind it. */
+  #isOutlier(timeMs: number, task: Pick<Task, 'timeOf'>): boolean {
+    const behindMs = timeMs - GRACE_MS_DEFAULT;
+    if (behindMs <= this.#largestMs) return false;
+    let count = 0;
+    for (let [batch, index] = [0, this.#index + 1]; batch < this.#batches.length; [batch, index] = [batch + 1, 0]) {
+      for (const next of this.#batches.at(batch)?.messages.slice(index, index + WITNESS_COUNT) ?? []) {
+        const nextMs = task.timeOf(this.source, next);
+        if (nextMs >= behindMs || nextMs < this.#largestMs - GRACE_MS_DEFAULT) return false;
+        if (++count === WITNESS_COUNT) return true;
+      }
+    }
+    return false;
   }
 
   get #first(): Message | undefined {

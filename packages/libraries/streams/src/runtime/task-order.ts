@@ -12,12 +12,11 @@ import type { TimeWatch } from './time-watch.ts';
 
 /** Returns the queue for a source of a task. */
 export function queueOf({ plan }: Context, consumer: Consumer, start: Omit<QueueStart, 'lane'>): SourceQueue {
-  const { source, topic, partition, metadata } = start;
+  const { source, topic, partition } = start;
   const { sorted, ranks } = plan.topology.time;
   const lane = laneOf({ rank: ranks.indexOf(source.name), partition });
   if (!sorted.has(source.name)) return new SourceQueue({ ...start, lane });
-  const done = decodeMetadata(metadata).done?.get(tagOf(plan.topic(topic).topicId));
-  return new SortedQueue({ ...start, lane }, { done, seek: (offset) => consumer.seek(topic, partition, offset) });
+  return new SortedQueue({ ...start, lane }, { seek: (offset) => consumer.seek(topic, partition, offset) });
 }
 
 /** Lets a running task take its records by their places, and pass these places on to the sorted topics that it writes. */
@@ -104,12 +103,11 @@ export class TaskOrder {
 
   /** Returns what to commit with the offset of a source. */
   report(queue: SourceQueue, { isFirst }: { isFirst: boolean }): Pick<OffsetMetadata, 'next' | 'sent' | 'done'> {
-    const done = queue instanceof SortedQueue ? queue.done : undefined;
     const sent = isFirst ? [...this.#sent].filter(([, place]) => place.timeMs >= 0) : [];
     return {
       next: this.#feeding.has(queue.source.name) ? queue.nextPlace : undefined,
       sent: new Map(sent.map(([name, place]) => [tagOf(name), place])),
-      done: new Map(done && [[tagOf(this.#context.plan.topic(queue.topic).topicId), done]]),
+      done: queue instanceof SortedQueue ? queue.done : undefined,
     };
   }
 

@@ -110,9 +110,9 @@ export class TaskTime {
   /** Must be called after each record. */
   processed({ source }: SourceQueue, message: Message): void {
     if (!this.#lead?.count()) return;
-    // A skipped record is not in the stream time, and one beyond the horizon has no place. Others could never reach them.
+    // A skipped record is not in the stream time, and one in the future has no place. Others could never reach them.
     const timeMs = Math.min(this.#task.timeOf(source, message), this.#task.streamTimeMs);
-    if (timeMs <= this.#context.clock.wallMs() + FUTURE_MS_MAX) this.#lead.sample(timeMs);
+    if (timeMs <= this.#context.clock.wallMs()) this.#lead.sample(timeMs);
   }
 
   #warnOfFuture(): void {

@@ -32,8 +32,13 @@ export interface Placement {
 
 /** The updates of a table. A null value deletes its key. */
 export interface TableFlow<K, V> extends Flow<K, V | null> {
-  /** Returns a function that reads the current value of a key. Its result is valid until the table changes. */
-  lookup(task: TaskContext): (key: K) => Stamped<V | null>;
+  /**
+   * Returns a function that reads the current value of a key. Its result is valid until the table changes. After
+   * `needHistory` it also reads the value as of a time, or returns {@link EXPIRED}.
+   */
+  lookup(task: TaskContext): (key: K, atMs?: number) => Stamped<V | null>;
+  /** Asks for the rows that the records of a stream may still meet. Windows have only their current value. */
+  readonly needHistory?: (stream: FlowTime) => void;
   /** Asks for the replaced value with each update. Without that it may be missing, because it can cost a copy. */
   needOld(): void;
   /** Only with windows: how long after its end a window closes. */
@@ -41,6 +46,8 @@ export interface TableFlow<K, V> extends Flow<K, V | null> {
 }
 
 export const ABSENT: Stamped<null> = { value: null, timestamp: -1 };
+/** Stands for a row that the history no longer has. */
+export const EXPIRED: Stamped<null> = { value: null, timestamp: -1 };
 
 /** A count needs no values, so they are neither encoded nor sent through its repartition topic. */
 export const PRESENCE: Codec<unknown> = { encode: () => NO_BYTES, decode: () => true };

@@ -1,16 +1,28 @@
-import { present } from '@moldau/base';
+import { bytesEqual, present } from '@moldau/base';
 import type { Codec } from '@moldau/client';
-import { copyOf, identityOf, NUMBER_BYTES, narrowCodec, numberAt, pack, unstamp } from '../stores/layout.ts';
+import {
+  copyOf,
+  identityOf,
+  NUMBER_BYTES,
+  narrowCodec,
+  numberAt,
+  pack,
+  type Stamped,
+  unstamp,
+} from '../stores/layout.ts';
 import { type CacheEntry, ObjectCache } from '../stores/object-cache.ts';
 import { keyValueSpec } from '../stores/readers.ts';
 import { StoreAccess } from '../stores/store-access.ts';
+import { HISTORY_LAYOUT, TableHistory } from '../stores/table-history.ts';
 import { decoderOf, encoderOf } from '../task/failure.ts';
+import { GRACE_MS_DEFAULT } from '../task/progress.ts';
 import { perTask, type TaskContext } from '../task/task-context.ts';
-import { heldTime } from '../topology/flow-time.ts';
+import { plausibleMs } from '../time/plausible.ts';
+import { type FlowTime, heldTime } from '../topology/flow-time.ts';
 import type { Graph } from '../topology/graph.ts';
 import { type Encoder, hasKeySchema, type Source } from '../topology/topic.ts';
 import type { StoreSpec } from '../topology/topology.ts';
-import { ABSENT, extend, type Flow, labelOf, requireCodec, type TableFlow } from './flow.ts';
+import { ABSENT, EXPIRED, extend, type Flow, labelOf, requireCodec, type TableFlow } from './flow.ts';
 import { placedLike } from './placement.ts';
 import { keepKeyed, readTopic } from './topics.ts';
 
@@ -40,13 +52,16 @@ export function storedTable<K, In, V>(
   const cacheOf = perTask((task) => new ObjectCache(new StoreAccess(task, store), codecs));
   let isOldNeeded = false;
   const { partitionKey = (bytes) => bytes }: Encoder<K> = codecs.key;
-  const stores = [{ ...keyValueSpec(store, codecs, { layout }), ...placedLike(flow, partitionKey) }];
+  const stores: StoreSpec[] = [{ ...keyValueSpec(store, codecs, { layout }), ...placedLike(flow, partitionKey) }];
+  const streams: FlowTime[] = [];
+  const pastOf = perTask((task) => (streams.length > 0 ? pastRows(task, { store, value, streams }) : undefined));
   const table = extend<K, In, K, V | null>(flow, { kind, stores }, (next, task) => {
-    const cache = cacheOf(task);
+    const [cache, past] = [cacheOf(task), pastOf(task)];
     return (key, input, timestamp) => {
       const row = cache.entry(key);
       const old = isOldNeeded ? cache.copy(row) : null;
       const set: SetRow<V> = (result, resultTimestamp) => {
+        past?.note(row, result, resultTimestamp);
         cache.set(row, result, resultTimestamp);
         next(key, result, resultTimestamp, old);
       };
@@ -58,11 +73,52 @@ export function storedTable<K, In, V>(
     ...codecs,
     anchor: store,
     lookup(task) {
-      const cache = cacheOf(task);
-      return (key) => cache.entry(key);
+      const [cache, past] = [cacheOf(task), pastOf(task)];
+      return (key, atMs) =>
+        past === undefined || atMs === undefined ? cache.entry(key) : past.at(cache.entry(key), atMs);
+    },
+    needHistory(stream) {
+      if (streams.push(stream) > 1) return;
+      flow.graph.claim('store', historyOf(store), NAME_THE_STORE);
+      stores.push({ name: historyOf(store), layout: HISTORY_LAYOUT, isOrdered: true });
     },
     needOld() {
       isOldNeeded = true;
+    },
+  };
+}
+
+function historyOf(store: string): string {
+  return `${store}-history`;
+}
+
+/** Gives the rows of a table a past. */
+function pastRows<V>(
+  task: TaskContext,
+  { store, value, streams }: { store: string; value: Codec<V>; streams: readonly FlowTime[] },
+) {
+  const [encode, decode] = [encoderOf(store, value), decoderOf(store, value, 'state')];
+  const streamsMs = (): number => Math.min(...streams.map((time) => time.of(task)));
+  const history = new TableHistory(task, historyOf(store), streamsMs);
+  return {
+    at(row: CacheEntry<V>, atMs: number): Stamped<V | null> {
+      const isCurrent = row.value !== null && (row.timestamp <= atMs || row.timestamp > plausibleMs(task.host.time));
+      const found = isCurrent ? undefined : history.at(row.storeKey, atMs);
+      if (found === 'unknown') return EXPIRED;
+      if (atMs > row.joinedMs) row.joinedMs = atMs;
+      return isCurrent ? row : found === undefined ? ABSENT : unstamp(found, decode);
+    },
+    /** Must be called before the row changes. */
+    note(row: CacheEntry<V>, next: V | null, timestamp: number): void {
+      const old =
+        row.value === null ? undefined : { bytes: row.encoded ?? encode(row.value), timestamp: row.timestamp };
+      history.note(row.storeKey, old, timestamp);
+      if (timestamp >= row.joinedMs) return;
+      // A record that is far ahead of its stream and of the table has a wrong clock, and must cost only itself.
+      if (row.joinedMs > Math.max(timestamp, streamsMs()) + GRACE_MS_DEFAULT) row.joinedMs = -1;
+      // A record has missed this update. The table takes it all the same, or later records would miss it too.
+      else if (next === null || old === undefined ? next !== row.value : !bytesEqual(old.bytes, encode(next)))
+        task.drop(store, 'late');
     },
   };
 }
@@ -97,12 +153,14 @@ export function tableView<K, V, R>(
     key: table.key,
     closeDelayMs: table.closeDelayMs,
     needOld,
+    needHistory: (stream) => table.needHistory?.(stream),
     lookup(task) {
       const read = table.lookup(task);
-      return (key) => {
-        const { value, timestamp } = read(key);
-        const result = apply(key, value);
-        return result === null ? ABSENT : { value: result, timestamp };
+      return (key, atMs) => {
+        const row = read(key, atMs);
+        if (row === EXPIRED) return EXPIRED;
+        const result = apply(key, row.value);
+        return result === null ? ABSENT : { value: result, timestamp: row.timestamp };
       };
     },
   };

@@ -70,8 +70,8 @@ export class TimeStore {
     return Math.max(0, Math.min(this.#newest.value, this.#time.expiryMs) - this.#retentionMs + 1);
   }
 
-  storeKey({ key, timeMs, detail }: TimeKey): Uint8Array {
-    return pack(TAGS.entry, Math.floor(timeMs / this.#segmentMs), key.length, key, timeMs, detail);
+  storeKey(place: TimeKey): Uint8Array {
+    return timeKey(this.#segmentMs, place);
   }
 
   get(place: TimeKey): Uint8Array | undefined {
@@ -135,6 +135,10 @@ export function* timeEntries(
     if (isReversed) high = segment - 1;
     else low = segment + 1;
   }
+}
+
+export function timeKey(segmentMs: number, { key, timeMs, detail }: TimeKey): Uint8Array {
+  return pack(TAGS.entry, Math.floor(timeMs / segmentMs), key.length, key, timeMs, detail);
 }
 
 /** Returns undefined for a key of another kind. */

@@ -1,5 +1,7 @@
 /** Default of `quietAfterMs`. It outlasts the batching and the retries of producers, and delays results by as much. */
 export const QUIET_AFTER_MS = 5_000;
+/** It outlasts the retries of a producer, and small differences between clocks. Final results wait as long. */
+export const GRACE_MS_DEFAULT = 60_000;
 /** A record that is further ahead of the wall clock most likely has a wrong time. */
 export const FUTURE_MS_MAX = 86_400_000;
 

@@ -1,11 +1,10 @@
 import type { Grace } from '../stores/stored-time.ts';
+import { GRACE_MS_DEFAULT } from '../task/progress.ts';
 import { type Duration, durationMs } from '../topology/duration.ts';
 import { TopologyError } from '../topology-error.ts';
 
 /** The most hopping windows that one record updates. */
 const OVERLAP_MAX = 10_000;
-/** It outlasts the retries of a producer, and small differences between clocks. Final results wait as long. */
-const GRACE_MS_DEFAULT = 60_000;
 
 export interface WindowOptions {
   /** How long a window still takes records after stream time has passed its end. Default 1 minute. */

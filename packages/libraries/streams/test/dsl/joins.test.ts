@@ -44,7 +44,7 @@ describe('joins', () => {
     [
       'stream and table',
       (it) => it.stream(LEFT).joinTable(it.table(RIGHT), pair),
-      'k=a@1 >k=X@9 k=b@3 >k=-@4 k=c@5',
+      'k=a@1 >k=X@2 k=b@3 >k=-@4 k=c@5',
       'k=bX@3',
     ],
     [

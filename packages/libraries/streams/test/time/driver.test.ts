@@ -131,7 +131,7 @@ describe('event time in the test driver', () => {
 
   test('a table that is ahead does not make the stream that joins it late', () => {
     const driver = driverOf((it) => finalCounts(regrouped(it.stream(LEFT).joinTable(it.table(RIGHT), pair))));
-    play(driver, '>k=X@9999 k=a@1');
+    play(driver, '>k=X@0 >k=Y@9999 k=a@1');
     expect(output(driver)).toBe('');
     play(driver, 'k=b@2 k=c@10');
     expect(output(driver)).toBe('all[0,10]=2@2');

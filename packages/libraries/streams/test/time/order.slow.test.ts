@@ -79,6 +79,45 @@ describe('order behind a repartition', () => {
     expect(on.values()).toEqual(chain(660));
   });
 
+  test.each([
+    ['in the future', Date.now() + 3_000_000],
+    ['in the past', BASE_MS + 3_000_000],
+  ])('a record with a clock that is ahead, %s, holds no other up', async (_name, wrongMs) => {
+    const on = await prepared();
+    for (let index = 0; index < 12; index++) {
+      const [partition, timestamp] = index === 3 ? [0, wrongMs] : [index % 2, BASE_MS + index];
+      on.producer.enqueue(WORDS.name, { value: `${index}`, partition, timestamp });
+    }
+    await on.producer.flush();
+    await on.run(following());
+    await until(on.values).toEqual(chain(12));
+  });
+
+  test('a table that is older than its history joins what it knows, and the join can be removed again', async () => {
+    const on = await prepared();
+    const tableOnly = (): Builder => {
+      const builder = streams();
+      builder.table(PRICES);
+      return builder;
+    };
+    for (const atMs of [0, 10, 20])
+      await on.producer.send(PRICES.name, { key: 'tea', value: `${atMs}`, timestamp: BASE_MS + atMs });
+    const first = await on.run(tableOnly(), { quietAfterMs: 20 });
+    await until(async () => (await on.admin.listGroupOffsets('app')).map(({ metadata }) => metadata).join()).toContain(
+      `streamTimeMs=${BASE_MS + 20}`,
+    );
+    await first.close();
+    for (const atMs of [15, 25])
+      await on.producer.send(WORDS.name, { key: 'tea', value: 'a', timestamp: BASE_MS + atMs });
+    const builder = streams();
+    builder.stream(WORDS).leftJoinTable(builder.table(PRICES), pair).to(OUT);
+    const second = await on.run(builder);
+    await until(on.values).toEqual(['a20']);
+    expect(metric(second, 'dropped_records_total')).toBe(1);
+    await second.close();
+    await on.run(tableOnly());
+  });
+
   test('records that wait for a slow partition survive a restart, and those before them count once', async () => {
     const on = await prepared();
     const record = (index: number, partition: number) => ({ value: `${index}`, partition, timestamp: BASE_MS + index });

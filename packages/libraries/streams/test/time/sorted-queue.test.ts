@@ -43,7 +43,7 @@ function readAll(log: readonly Sent[], draw: Draw, bytesMax: number): number[] {
     seek(offset);
     return new SortedQueue(
       { source: SOURCE, topic: 't', partition: 0, offset, end, metadata, lane: 0, horizonMs: () => Infinity },
-      { done: decodeMetadata(metadata).done?.get('t'), seek, bytesMax },
+      { seek, bytesMax },
     );
   };
   let [queue, taken] = [start(), [] as number[]];
@@ -64,7 +64,7 @@ function readAll(log: readonly Sent[], draw: Draw, bytesMax: number): number[] {
         queue.shift();
       }
     } else if (choice < 97) {
-      const done = new Map(queue.done && [['t', queue.done]]);
+      const { done } = queue;
       commit = { offset: queue.position, metadata: encodeMetadata({ ...decodeMetadata(''), done }), taken: [...taken] };
     } else [queue, taken] = [start(), [...commit.taken]];
   }
@@ -102,7 +102,7 @@ test('order: samples of the header and of the metadata', () => {
   expect(header.name).toBe('__streams.order');
   expect(Buffer.from(header.value ?? []).toString('hex')).toBe('01a3185c5000000001000002000000000102000000000000');
   expect(stampIn([header])).toEqual({ ...place, floorMs: -1 });
-  const text = 'streamTimeMs=5 next=5:1:9 sent.a1=5:1:8 done.b2=4:0:7:30:41 moldau.addresses=1';
-  expect(decodeMetadata(text).done?.get('b2')).toEqual({ through: { timeMs: 4, lane: 0, offset: 7, at: 30 }, end: 41 });
+  const text = 'streamTimeMs=5 next=5:1:9 sent.a1=5:1:8 done=4:0:7:30:41 moldau.addresses=1';
+  expect(decodeMetadata(text).done).toEqual({ through: { timeMs: 4, lane: 0, offset: 7, at: 30 }, end: 41 });
   expect(encodeMetadata(decodeMetadata(text))).toBe(text);
 });

@@ -1,0 +1,90 @@
+// The rows that a table has replaced, for streams that join it as of their own time. The key of an entry is that of a time
+// store, with the time until which the row was valid. Its value is the stamped row. The spans of a key do not overlap,
+// and the table had no row between them. So a new row costs no entry.
+import { GRACE_MS_DEFAULT } from '../task/progress.ts';
+import type { TaskContext } from '../task/task-context.ts';
+import { numberAt, pack, TAGS } from './layout.ts';
+import { StoreAccess, scan } from './store-access.ts';
+import { StoredNumber } from './stored-number.ts';
+import { parseTimeKey, timeEntries, timeKey } from './time-store.ts';
+
+/** A store of this layout may start empty, and knows what it lacks. */
+export const HISTORY_LAYOUT = 'history';
+const SEGMENT_MS = 60_000;
+/** How far the history goes back for a stream whose time stands still: the default retention of topics. */
+const AGE_MS_MAX = 7 * 86_400_000;
+/** A flush deletes this many expired entries more than were written since the last one, so expiry catches up. */
+const EXPIRY_COUNT_EXTRA = 1_000;
+
+export class TableHistory {
+  readonly #store: StoreAccess;
+  /** The latest end of a span. */
+  readonly #newest: StoredNumber;
+  /** It has all spans that end after this time. */
+  readonly #completeFrom: StoredNumber;
+  #writeCount = 0;
+
+  /** @param streamsMs returns the least time of the streams that join the table */
+  constructor(task: TaskContext, name: string, streamsMs: () => number) {
+    this.#store = new StoreAccess(task, name);
+    this.#newest = new StoredNumber(this.#store, 'newest');
+    this.#completeFrom = new StoredNumber(this.#store, 'complete');
+    // The table may be older than its history.
+    if (this.#completeFrom.value < 0) this.#completeFrom.raise(Math.max(0, task.streamTimeMs));
+    // Expiry changes a stored number, so it comes before the numbers are written.
+    task.onFlush.write.unshift(() =>
+      this.#expire(Math.max(streamsMs() - GRACE_MS_DEFAULT, task.streamTimeMs - AGE_MS_MAX)),
+    );
+  }
+
+  /**
+   * Returns the stamped row that a key had at a time before that of its present row; undefined if it had none, and
+   * `unknown` if that is too long ago.
+   */
+  at(key: Uint8Array, timeMs: number): Uint8Array | undefined | 'unknown' {
+    if (timeMs < this.#completeFrom.value) return 'unknown';
+    if (timeMs >= this.#newest.value) return undefined;
+    const [first] = this.#endingAfter(key, timeMs);
+    return first !== undefined && numberAt(first.value, 0) <= timeMs ? first.value : undefined;
+  }
+
+  /** Notes an update of a key. @param old the row that it replaces */
+  note(
+    key: Uint8Array,
+    old: { readonly bytes: Uint8Array; readonly timestamp: number } | undefined,
+    timeMs: number,
+  ): void {
+    if (old !== undefined && old.timestamp < timeMs) this.#add(key, timeMs, pack(old.timestamp, old.bytes));
+    if (timeMs >= this.#newest.value || (old !== undefined && old.timestamp <= timeMs)) return;
+    // As in the table itself, an update that is out of order replaces those before it, from its own time on.
+    for (const { timeMs: untilMs, value } of [...this.#endingAfter(key, timeMs)]) {
+      this.#store.replace(entryKey(key, untilMs), { previous: value, next: undefined });
+      if (numberAt(value, 0) < timeMs) this.#add(key, timeMs, value);
+    }
+  }
+
+  #endingAfter(key: Uint8Array, timeMs: number): ReturnType<typeof timeEntries> {
+    return timeEntries(this.#store, SEGMENT_MS, { key, fromMs: timeMs + 1, toMs: this.#newest.value });
+  }
+
+  #add(key: Uint8Array, untilMs: number, stamped: Uint8Array): void {
+    this.#store.replace(entryKey(key, untilMs), { previous: undefined, next: stamped });
+    this.#newest.raise(untilMs);
+    this.#writeCount++;
+  }
+
+  #expire(beforeMs: number): void {
+    let count = this.#writeCount + EXPIRY_COUNT_EXTRA;
+    this.#writeCount = 0;
+    const end = pack(TAGS.entry, Math.floor(Math.max(0, beforeMs) / SEGMENT_MS));
+    for (const [key] of scan(this.#store, { start: TAGS.entry, end })) {
+      this.#store.write(key, undefined);
+      this.#completeFrom.raise(parseTimeKey(key)?.timeMs ?? 0);
+      if (--count === 0) return;
+    }
+  }
+}
+
+function entryKey(key: Uint8Array, untilMs: number): Uint8Array {
+  return timeKey(SEGMENT_MS, { key, timeMs: untilMs, detail: 0 });
+}

@@ -1,0 +1,92 @@
+import { describe, expect, test } from 'vitest';
+import { type Builder, streams } from '../../src/index.ts';
+import { driverOf, events, holds, LEFT, OUT, output, pair, play, RIGHT } from './scenario.ts';
+
+const ONE = { partitions: 1 };
+const joining = (it: Builder) => it.stream(LEFT).leftJoinTable(it.table(RIGHT), pair).to(OUT);
+
+describe('a stream joins a table as of its own time', () => {
+  test('with disorder on both sides, deletions and restarts', () => {
+    holds(events, (all) => {
+      using driver = driverOf(joining);
+      const updates: { key: string; value: string | null; timestamp: number }[] = [];
+      for (const [index, { isRight, restartsAfter, ...record }] of all.entries()) {
+        const { key, value, timestamp } = record;
+        if (isRight) {
+          const update = { ...record, value: index % 4 === 0 ? null : value };
+          updates.push(update);
+          driver.pipe(RIGHT, update);
+        } else {
+          const row = updates.findLast((each) => each.key === key && each.timestamp <= timestamp)?.value ?? null;
+          driver.pipe(LEFT, record);
+          expect(output(driver)).toBe(`${key}=${pair(value, row)}@${timestamp}`);
+        }
+        if (restartsAfter) driver.restart();
+      }
+    });
+  });
+
+  test.each<[string, (builder: Builder) => unknown, string]>([
+    [
+      'a view',
+      (it) => {
+        const view = it.table(RIGHT).mapValues((value) => value.toLowerCase());
+        it.stream(LEFT).leftJoinTable(view, pair).to(OUT);
+      },
+      'k=ax@15 k=b_@5',
+    ],
+    [
+      'a count',
+      (it) => {
+        const counts = it.stream(RIGHT).groupByKey().count();
+        it.stream(LEFT).leftJoinTable(counts.mapValues(String), pair).to(OUT);
+      },
+      'k=a1@15 k=b_@5',
+    ],
+    [
+      'a join of tables',
+      (it) => {
+        const table = it.table(RIGHT);
+        const both = table.join(table.toStream().toTable({ store: 'copy' }), pair);
+        it.stream(LEFT).leftJoinTable(both, pair).to(OUT);
+      },
+      'k=aXX@15 k=b_@5',
+    ],
+  ])('also %s', (_name, define, expected) => {
+    using driver = driverOf(define);
+    play(driver, '>k=X@10 >k=Y@20 k=a@15 k=b@5');
+    expect(output(driver)).toBe(expected);
+  });
+
+  test('a record whose row has left the history is a dead letter, unless the row is unchanged', () => {
+    using driver = driverOf(joining, ONE);
+    play(driver, '>k=X@10 >j=Z@10 >k=Y@20 k=a@25000 k=b@50000 k=c@15');
+    expect(output(driver)).toBe('k=aY@25000 k=bY@50000 k=cX@15');
+    play(driver, 'k=d@75000 k=e@100000 k=f@125000');
+    output(driver);
+    driver.restart();
+    play(driver, 'k=g@15 j=h@15');
+    expect([output(driver), driver.dropped.late]).toEqual(['j=hZ@15', 1]);
+  });
+
+  test('the history lasts for a stream that is far behind its table', () => {
+    using driver = driverOf(joining, ONE);
+    play(driver, 'k=a@1 >k=X@10 >k=Y@3600000 >k=Z@7200000 k=b@20 k=c@3600001');
+    expect([output(driver), driver.dropped.late]).toEqual(['k=a_@1 k=bX@20 k=cY@3600001', 0]);
+  });
+
+  test('an update that a record has missed changes the table, and is a dead letter', () => {
+    using driver = driverOf(joining, ONE);
+    play(driver, '>k=X@10 k=a@30 >k=X@15 >j=Z@15');
+    expect(driver.dropped.late).toBe(0);
+    play(driver, '>k=Y@20 k=b@31');
+    expect([output(driver), driver.dropped.late]).toEqual(['k=aX@30 k=bY@31', 1]);
+  });
+
+  test('only a joined table has a history', () => {
+    const builder = streams();
+    builder.table(LEFT).toStream().joinTable(builder.table(RIGHT), pair);
+    const stores = builder.build().subtopologies.flatMap((each) => each.stores.map(({ name }) => name));
+    expect(stores.sort()).toEqual(['left', 'right', 'right-history']);
+  });
+});
