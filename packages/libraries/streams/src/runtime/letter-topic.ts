@@ -1,11 +1,8 @@
-import { createInternalTopics, LetterTopic } from '@moldau/client';
+import { LetterTopic } from '@moldau/client';
 import type { Settings } from './options.ts';
 import type { Plan, TopicNames } from './plan.ts';
 
-const DAY_MS = 86_400_000;
-/** Time bounds the default topic. With a budget, one device that keeps sending late records would stop the application. */
-const KEEPING = { 'retention.ms': [`${30 * DAY_MS}`, `${7 * DAY_MS}`], 'cleanup.policy': ['delete'] };
-/** An operator may delete the topic while the application runs. */
+/** An operator may delete the default topic while the application runs. */
 const EXISTS_MS = 10_000;
 
 /**
@@ -20,14 +17,15 @@ export async function openLetterTopic(settings: Settings, names: TopicNames): Pr
     return await LetterTopic.open(client, { name: deadLetterTopic, replicationFactor });
   const { clock } = client.ports;
   const name = names.letters;
-  let existsUntilMs = Number.NEGATIVE_INFINITY;
+  let opened: { readonly topic: LetterTopic; readonly untilMs: number } | undefined;
   return {
     name,
-    async admit() {
-      if (clock.nowMs() < existsUntilMs) return;
-      if (!(await client.admin().listTopics()).includes(name))
-        await createInternalTopics(client, [{ name, partitions: 1, replicationFactor, preferredConfigs: KEEPING }]);
-      existsUntilMs = clock.nowMs() + EXISTS_MS;
+    async admit(count) {
+      if (opened === undefined || clock.nowMs() >= opened.untilMs) {
+        const topic = await LetterTopic.open(client, { name, partitions: 1, replicationFactor });
+        opened = { topic, untilMs: clock.nowMs() + EXISTS_MS };
+      }
+      await opened.topic.admit(count);
     },
   };
 }

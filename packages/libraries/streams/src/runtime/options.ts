@@ -49,7 +49,7 @@ export interface ApplicationOptions {
   readonly onBadRecord?: BadRecordAction | ((bad: BadRecord) => BadRecordAction) | undefined;
   /**
    * The topic for bad records, and for dropped ones such as late records. The start creates it, and the instance stops
-   * when it is full. Default: dropped records go to `ID-dead-letters`, which keeps them for 30 days.
+   * when it is full. Default: dropped records go to `ID-dead-letters`, which its first letter creates.
    */
   readonly deadLetterTopic?: string | undefined;
   /** Names of stores that earlier topologies had, and whose state may be given up. */

@@ -57,7 +57,7 @@ describe('late records on a cluster, without any setting', () => {
       { ...origin, offset: '4', key: null, dropped: 'no-key' },
     ]);
     const [described] = await on.admin.describeConfigs([{ type: 'topic', name: LETTERS }]);
-    expect(described?.entries.find(({ name }) => name === 'retention.ms')?.value).toBe(`${30 * 86_400_000}`);
+    expect(described?.entries.find(({ name }) => name === 'retention.ms')?.value).toBe('-1');
 
     await on.producer.send('words', { key: 'bad', value: '{' });
     await expect(app.closed).rejects.toMatchObject({ name: 'BadRecordError' });
