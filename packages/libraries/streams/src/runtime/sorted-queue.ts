@@ -46,6 +46,8 @@ export class SortedQueue extends SourceQueue {
   #readEnd: bigint;
   /** The records from this turn on are not kept. They have at least this offset and timestamp. */
   #forgotten: { readonly from: Turn; offset: bigint; timestamp: number } | undefined;
+  /** The least offset of the records that it has taken and not passed on; undefined if it must be searched. */
+  #firstAt: number | undefined;
   #floorMs = -1;
   #mark: OrderMark | undefined;
   /** The last mark lets the records up to it go. */
@@ -73,7 +75,7 @@ export class SortedQueue extends SourceQueue {
   }
 
   override get count(): number {
-    return super.count + this.#all.length;
+    return super.count + this.#held.items.length + (this.#head === undefined ? 0 : 1);
   }
 
   override get isHolding(): boolean {
@@ -81,9 +83,9 @@ export class SortedQueue extends SourceQueue {
   }
 
   override get position(): bigint {
-    let position = this.#forgotten?.offset ?? this.cursor;
-    for (const { message } of this.#all) if (message.offset < position) position = message.offset;
-    return position;
+    this.#firstAt ??= this.#held.items.reduce((least, { at }) => Math.min(least, at), this.#head?.at ?? Infinity);
+    const position = this.#forgotten?.offset ?? this.cursor;
+    return this.#firstAt < position ? BigInt(this.#firstAt) : position;
   }
 
   override get nextPlace(): Place {
@@ -109,7 +111,10 @@ export class SortedQueue extends SourceQueue {
   /** Returns a time that no held record is before. */
   earliestMs(): number {
     if (this.#earliest.staleCount * 8 > this.#held.items.length) {
-      const timestamp = this.#all.reduce((least, { message }) => Math.min(least, message.timestamp), Infinity);
+      const timestamp = this.#held.items.reduce(
+        (least, { message }) => Math.min(least, message.timestamp),
+        this.head?.timestamp ?? Infinity,
+      );
       this.#earliest = { timestamp, staleCount: 0 };
     }
     return Math.min(this.#earliest.timestamp, this.#forgotten?.timestamp ?? Infinity);
@@ -140,6 +145,7 @@ export class SortedQueue extends SourceQueue {
     if (head === undefined) return;
     this.#head = undefined;
     this.#earliest.staleCount++;
+    if (head.at === this.#firstAt) this.#firstAt = undefined;
     if (head.isStamped) this.#lastPlace = head;
     if (this.#isEmpty) this.#through = NO_TURN;
     else if (head.isStamped && compareTurns(head, this.#through) > 0) this.#through = head;
@@ -152,10 +158,6 @@ export class SortedQueue extends SourceQueue {
     this.#keep(this.#held.drain().filter(({ message }) => message.offset < offset));
     if (this.#forgotten !== undefined && this.#forgotten.offset >= offset) this.#forgotten = undefined;
     if (this.#readEnd > offset) this.#readEnd = offset;
-  }
-
-  get #all(): readonly Held[] {
-    return this.#head === undefined ? this.#held.items : [this.#head, ...this.#held.items];
   }
 
   get #isEmpty(): boolean {
@@ -207,6 +209,7 @@ export class SortedQueue extends SourceQueue {
     const isUnsorted = stamp === undefined || compareTurns(held, this.#through) <= 0;
     if (isUnsorted && message.offset < this.#readEnd) return true;
     this.#earliest.timestamp = Math.min(this.#earliest.timestamp, message.timestamp);
+    if (held.at < (this.#firstAt ?? -1)) this.#firstAt = undefined;
     if (isUnsorted) this.#head = held;
     else if (this.#forgotten !== undefined && compareTurns(held, this.#forgotten.from) >= 0) this.#forget(held);
     else this.#hold(held);
@@ -229,6 +232,7 @@ export class SortedQueue extends SourceQueue {
   }
 
   #keep(sorted: readonly Held[]): void {
+    this.#firstAt = undefined;
     this.#heldBytes = sorted.reduce((sum, { bytes }) => sum + bytes, 0);
     for (const held of sorted) this.#held.push(held);
   }

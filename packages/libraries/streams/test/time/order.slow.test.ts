@@ -12,7 +12,21 @@ async function prepared() {
   const on = await stage({ partitions: 3, settings: SETTINGS });
   await on.cluster.createTopic(OUT.name, { partitions: 3 });
   const results = on.watch(OUT.name, string());
-  return { ...on, results, values: () => results.map(({ value }) => value) };
+  /** Sends a record in a transaction that holds its partition up. Returns a function that commits it. */
+  async function begin(record: { value: string; partition: number; timestamp: number }) {
+    const [sent, end] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
+    const transaction = on.client.producer({ transactionalId: 'slow', value: string() }).transaction(async (open) => {
+      await open.send(WORDS.name, record);
+      sent.resolve();
+      await end.promise;
+    });
+    await sent.promise;
+    return async (): Promise<void> => {
+      end.resolve();
+      await transaction;
+    };
+  }
+  return { ...on, begin, results, values: () => results.map(({ value }) => value) };
 }
 
 /** Passes on `PREVIOUS>VALUE` for each record, after two repartitions. */
@@ -118,25 +132,36 @@ describe('order behind a repartition', () => {
     await on.run(tableOnly());
   });
 
+  test('a reader that cannot hold the 40 MB that wait reads them again', async () => {
+    const on = await prepared();
+    const [count, padding] = [200, ' '.repeat(200_000)];
+    const commit = await on.begin({ value: '0', partition: 2, timestamp: BASE_MS });
+    for (let index = 1; index < count; index++)
+      await on.producer.send(WORDS.name, { value: index + padding, partition: index % 2, timestamp: BASE_MS + index });
+    const builder = streams();
+    builder
+      .stream(WORDS)
+      .groupBy(() => 'all', string())
+      .reduce((last, value) => `${last.split('>').at(-1)}>${value.trim()}`)
+      .to(OUT);
+    const app = await on.run(builder);
+    await until(() => metric(app, 'processed_records_total')).toBe(count - 1);
+    await commit();
+    await until(on.values).toEqual(chain(count));
+  });
+
   test('records that wait for a slow partition survive a restart, and those before them count once', async () => {
     const on = await prepared();
     const record = (index: number, partition: number) => ({ value: `${index}`, partition, timestamp: BASE_MS + index });
     await on.producer.send(WORDS.name, record(2, 1));
-    const [sent, end] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
-    const transaction = on.client.producer({ transactionalId: 'slow', value: string() }).transaction(async (open) => {
-      await open.send(WORDS.name, record(3, 1));
-      sent.resolve();
-      await end.promise;
-    });
-    await sent.promise;
+    const commit = await on.begin(record(3, 1));
     for (const index of [0, 1, 4, 5, 6, 7]) await on.producer.send(WORDS.name, record(index, 0));
     const first = await on.run(following());
     await until(on.values).toEqual(chain(3));
     await first.close();
     const second = await on.run(following());
     await until(() => metric(second, 'task_lag')).toBeGreaterThan(0);
-    end.resolve();
-    await transaction;
+    await commit();
     await second.caughtUp();
     await until(on.values).toEqual(chain(8));
   });
