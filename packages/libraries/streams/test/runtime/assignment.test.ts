@@ -109,6 +109,12 @@ describe('assignment of a group', () => {
     }));
   }
 
+  test('no task sorts while an instance of 0.3.0 could take it over', () => {
+    const sorting = (id: string) => member(id, [], { canSort: true });
+    expect(assign([sorting('a'), sorting('b')])).toMatchObject([{ maySort: true }, { maySort: true }]);
+    expect(assign([sorting('a'), member('b', [])])).toMatchObject([{ maySort: false }, { maySort: false }]);
+  });
+
   test('a task that moves is left out until its owner has given it up', () => {
     expect(assign([member('a', [0, 1]), member('b', [])])).toMatchObject([
       { partitions: [0] },
