@@ -32,6 +32,7 @@ export const NIGHTLY_PARTS: readonly NightlyPart[] = [
   ...slices(2, { name: 'careless-operators', pattern: /\/careless-seeds\./ }),
   { name: 'catching-tests', pattern: /\/sim\/test\/planted\// },
   { name: 'memory', pattern: /\/sim\/test\/world\/memory\./ },
+  { name: 'streams-judge', pattern: /\/sim\/test\/streams\// },
   { name: 'verification', pattern: /^packages\/verification\// },
   { name: 'libraries', pattern: /^packages\/libraries\// },
   { name: 'services', pattern: /^packages\/(services|tools)\// },

@@ -35,7 +35,7 @@ export interface SimProcessOptions {
 export class SimProcess {
   readonly name: string;
   readonly clockRate: number;
-  readonly clockStartMs: number;
+  clockStartMs: number;
   /** Offset of the wall clock in ms. May change at any time, which makes the clock jump. */
   wallOffsetMs: number;
   /** Counts how often the process's code ran. While it is unchanged, so is the process's visible state. */

@@ -1,0 +1,55 @@
+/** For the same input, a stream application has the results of a batch. `JUDGE_SEEDS=20-29` selects seeds. */
+import { env } from 'node:process';
+import { sampled, sized } from '@moldau/sim-host/test-tier';
+import { describe, expect, test } from 'vitest';
+import { drawCase, TROUBLES } from './cases.ts';
+import { runOnCluster } from './cluster-run.ts';
+import { runInDriver } from './driver-run.ts';
+import { KINDS } from './kinds.ts';
+import { KNOWN_FAULTS } from './known-faults.ts';
+import { caseText, faultOf } from './verdict.ts';
+
+const LOG_LINES = 30;
+
+const SELECTION = env['JUDGE_SEEDS'];
+const [FIRST = 0, LAST = FIRST] = (SELECTION ?? '0-999').split('-').map(Number);
+const SEEDS = Array.from({ length: LAST - FIRST + 1 }, (_, index) => FIRST + index);
+
+function isJudged(seed: number): boolean {
+  const drawn = drawCase(seed);
+  return KNOWN_FAULTS.every(({ mayShow }) => !mayShow(drawn));
+}
+
+describe('streams and the batch model', () => {
+  const onCluster = SELECTION ? SEEDS : sampled(SEEDS, KINDS.length + TROUBLES.length);
+
+  test.for(onCluster.filter(isJudged))('seed %i on a cluster', async (seed) => {
+    const drawn = drawCase(seed);
+    const outcome = await runOnCluster(drawn);
+    const fault = faultOf(drawn, outcome);
+    if (fault !== undefined) expect.fail([caseText(drawn), fault, ...outcome.log().slice(-LOG_LINES)].join('\n'));
+  });
+
+  test('the test driver has the same results', () => {
+    const count = sized({ usual: KINDS.length * TROUBLES.length, nightly: SEEDS.length });
+    for (const seed of SEEDS.slice(0, count).filter(isJudged)) {
+      const drawn = drawCase(seed);
+      const fault = faultOf(drawn, runInDriver(drawn));
+      if (fault !== undefined) expect.fail(`${caseText(drawn)}\n${fault}`);
+    }
+  });
+
+  test.for([
+    [109, 'stops', 'by retention'],
+    [263, 'stops', 'has missed deletions'],
+    [201, 'letters', 'a'],
+  ] as const)('the trouble of seed %i has an effect: its %s', async ([seed, part, text]) => {
+    expect((await runOnCluster(drawCase(seed)))[part][0]).toContain(text);
+  });
+
+  test.for(KNOWN_FAULTS)('known fault: $name', async ({ seed, mayShow }) => {
+    const drawn = drawCase(seed);
+    expect(mayShow(drawn)).toBe(true);
+    expect(faultOf(drawn, { ...(await runOnCluster(drawn)), letters: [] })).toContain('are missing');
+  });
+});

@@ -1,0 +1,36 @@
+/** Cases in which the library is known to differ from the batch. docs/reference/guarantees.md lists them. */
+import type { Case } from './cases.ts';
+import { stepsOf } from './plan.ts';
+
+interface KnownFault {
+  readonly name: string;
+  readonly mayShow: (of: Case) => boolean;
+  /** A case that shows it. When that case passes, remove the fault here and from the page. */
+  readonly seed: number;
+}
+
+export const KNOWN_FAULTS: readonly KnownFault[] = [
+  { name: 'a live stream does not wait for a table whose producer lags', mayShow: hasLaggingTable, seed: 962 },
+  {
+    name: 'the updates of a count by a new key have the times of their arrival order',
+    mayShow: showsCounting,
+    seed: 166,
+  },
+];
+
+function hasLaggingTable({ inputs, isLive }: Case): boolean {
+  let streamMs = 0;
+  for (const { timeMs, isAhead, isJoined } of isLive ? inputs : []) {
+    if (!isJoined) streamMs = Math.max(streamMs, isAhead ? 0 : timeMs);
+    else if (timeMs <= streamMs) return true;
+  }
+  return false;
+}
+
+function showsCounting({ plan }: Case): boolean {
+  const steps = stepsOf(plan);
+  const isRekeyed = steps.some(({ step }) => ['selectKey', 'map', 'flatMap'].includes(step));
+  return (
+    isRekeyed && steps.some((it) => it.step === 'toStream' && it.table.step === 'fold' && it.table.fold === 'count')
+  );
+}

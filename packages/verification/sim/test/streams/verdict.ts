@@ -1,0 +1,94 @@
+/** Compares what an application has done with the batch model. */
+import { batchResults, type Input, lastRows, type Output, partitionTimes } from './batch-model.ts';
+import { type Case, isMisplaced } from './cases.ts';
+import { planText, stepsOf } from './plan.ts';
+
+/** What a user sees of a run. */
+export interface Outcome {
+  /** Committed, and for each key in order. */
+  readonly outputs: readonly Output[];
+  /** The values of the dead letters. */
+  readonly letters: readonly string[];
+  /** The errors with which instances have stopped. */
+  readonly stops: readonly string[];
+  /** The inputs that their topics no longer had when the application returned from its pause. */
+  readonly forgotten: readonly Input[];
+}
+
+/** Returns the first thing that is wrong. */
+export function faultOf(of: Case, { outputs, letters, stops, forgotten }: Outcome): string | undefined {
+  if (stops.length > 0) {
+    const causes = causesOf(of, forgotten);
+    const stop = stops.find((text) => !causes.some((cause) => cause.test(text)));
+    return stop && `it has stopped without a reason: ${stop}`;
+  }
+  const dead = new Set<Input>();
+  for (const letter of letters) {
+    const input = of.inputs.find(({ value }) => value === /[a-z]\d+/.exec(letter)?.[0]);
+    if (input === undefined) return `the dead letter ${JSON.stringify(letter)} is no input`;
+    if (dead.has(input)) return `${input.value} is a dead letter twice`;
+    if (!mayBeDead(of, input)) return `${input.value} is a dead letter, and not later than the grace`;
+    dead.add(input);
+  }
+  const counted = of.inputs.filter((input) => !dead.has(input));
+  // A result that has a wrong time among its causes has no right time.
+  const at = (timeMs: number): string => (of.trouble === 'wrong clock' ? '' : ` at ${timeMs}`);
+  const lines = (all: readonly Output[]): string[] =>
+    'records' in of.plan
+      ? all.map(({ key, value, timeMs }) => `${key} = ${value}${at(timeMs)}`)
+      : [...lastRows(all)].map(([key, value]) => `${key} = ${value}`);
+  return firstDifference(certain(of, lines(batchResults(of.plan, counted))), certain(of, lines(outputs)));
+}
+
+/** Nobody knows yet which row a table will have at a time that is far ahead. */
+function certain({ plan, inputs }: Case, lines: string[]): string[] {
+  const ahead = inputs.find(({ isAhead }) => isAhead);
+  if (ahead === undefined || stepsOf(plan).every(({ step }) => step !== 'joinTable')) return lines;
+  return lines.filter((line) => !new RegExp(`= ${ahead.value}\\b`).test(line));
+}
+
+/** Describes a case for the report of its fault. */
+export function caseText(of: Case): string {
+  const { seed, kind, trouble, isLive, instanceCount, partitionCount, inputs, graceMs, plan } = of;
+  const sizes = `${instanceCount} instances, ${partitionCount} partitions, ${inputs.length} records, grace ${graceMs} ms`;
+  return `seed ${seed}: ${kind}; trouble: ${trouble}; ${isLive ? 'live' : 'backlog'}, ${sizes}\n${planText(plan)}`;
+}
+
+/** Returns what an error must say, for each reason to stop that the case has. */
+function causesOf(of: Case, forgotten: readonly Input[]): RegExp[] {
+  const roleOf = ({ topic }: Input) => of.sources.find((source) => source.topic === topic)?.role;
+  return [
+    ...of.inputs.flatMap((input) =>
+      isMisplaced(of, input) ? new RegExp(`of ${input.topic}/${input.partition} .* partitioner: '`) : [],
+    ),
+    ...forgotten.flatMap((input) => {
+      if (roleOf(input) === 'stream') return new RegExp(`lost \\d+ records? of .*${input.topic}.* by retention`);
+      return input.value === null ? /has missed deletions/ : [];
+    }),
+  ];
+}
+
+/** A backlog is read in the order of the batch, so there only a record's own partition can make it late. */
+function mayBeDead({ plan, inputs, graceMs, isLive }: Case, input: Input): boolean {
+  if (input.isAhead) return true;
+  const index = inputs.indexOf(input);
+  const times = partitionTimes(inputs);
+  const reachedMs = Math.max(...times.slice(isLive ? 0 : index, index + 1));
+  const hasGrace = stepsOf(plan).some(({ step }) => ['windows', 'joinStream', 'joinTable'].includes(step));
+  return hasGrace && reachedMs - input.timeMs > graceMs;
+}
+
+function firstDifference(expected: readonly string[], found: readonly string[]): string | undefined {
+  const surplus = new Map<string, number>();
+  for (const line of found) surplus.set(line, (surplus.get(line) ?? 0) + 1);
+  for (const line of expected) surplus.set(line, (surplus.get(line) ?? 0) - 1);
+  const linesWith = (sign: number): string[] =>
+    [...surplus].flatMap(([line, count]) => (Math.sign(count) === sign ? line : [])).sort();
+  const [missing, wrong] = [linesWith(-1), linesWith(1)];
+  if (missing.length + wrong.length === 0) return undefined;
+  return [
+    `of ${expected.length} results, ${missing.length} are missing, and ${wrong.length} others are there`,
+    ...missing.slice(0, 1).map((line) => `  missing: ${line}`),
+    ...wrong.slice(0, 1).map((line) => `  surplus: ${line}`),
+  ].join('\n');
+}
