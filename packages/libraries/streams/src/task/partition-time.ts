@@ -1,14 +1,15 @@
 /**
- * The time of one partition of a source. It follows small steps at once. A **jump** may be a gap in the input or a wrong
- * clock, and only the records after it can tell: after a gap they all have the new time. Until then the record is
- * processed like any other, but closes no window. An error in this direction only delays results.
+ * The time of one partition of a source. It never passes the wall clock, so no punctual record is late. Up to there, it
+ * follows small steps at once. A **jump** may be a gap in the input or a wrong clock, and only the records after it can
+ * tell: after a gap they all have the new time. Until then the record is processed like any other, but closes no window.
+ * An error in this direction only delays results.
  */
 import { FUTURE_MS_MAX, QUIET_AFTER_MS } from './progress.ts';
 import type { TimeHost } from './task.ts';
 
 /** A clock that is less ahead leaves the other half of the default grace to disorder. */
 export const STEP_MS_MAX = 30_000;
-/** Records that bear a jump out. A device that was offline sends many of its own in a row. */
+/** Records that bear a jump out in a backlog. A device that was offline sends many of its own in a row. */
 export const WITNESS_COUNT = 1_000;
 /** A record of the former time outweighs so many witnesses. */
 const OBJECTION_WEIGHT = 10;
@@ -21,22 +22,26 @@ export class PartitionTime {
   readonly #host: TimeHost;
   /** Steps are measured from the last record. From the largest time, a fast clock could creep away from the others. */
   #lastMs: number;
-  #witnessCount: number;
-  /** The time of the last witness; -1 if a record has objected since. */
+  #witnessCount = 0;
+  /** The time of the last record, if it has not followed that; otherwise -1. */
   #latestMs: number;
   /** The time that all witnesses have reached. */
   #commonMs = -1;
+  /** When it first was at its end after the last record. */
   #endSinceMs: number | undefined;
+  /** The same after the first witness to which no record has objected. */
+  #agreedSinceMs: number | undefined;
+  /** The last reading of the wall clock. Infinity in a test driver. */
+  #presentMs = -1;
 
   constructor(host: TimeHost, { timeMs, jumpMs }: { readonly timeMs: number; readonly jumpMs: number | undefined }) {
     this.#host = host;
     this.timeMs = timeMs;
     this.#lastMs = timeMs;
-    this.#witnessCount = jumpMs === undefined ? 0 : 1;
     this.#latestMs = jumpMs ?? -1;
   }
 
-  /** The target of a jump that is in doubt. */
+  /** The target of a jump that is in doubt, or of a step into the future. */
   get jumpMs(): number | undefined {
     return this.#latestMs >= 0 ? this.#latestMs : undefined;
   }
@@ -44,7 +49,7 @@ export class PartitionTime {
   /** Notes the time of its next record, which waits while other sources go first. */
   noteWaiting(timeMs: number): void {
     this.hasBacklog = true;
-    if (timeMs <= this.#lastMs + STEP_MS_MAX) this.raise(timeMs);
+    if (timeMs <= this.#lastMs + STEP_MS_MAX) this.raise(this.#possibleMs(timeMs, -1));
   }
 
   /** @param sentMs the timestamp of the record, which the broker has checked, also if its time comes from the value */
@@ -54,39 +59,38 @@ export class PartitionTime {
     // A clock that is far behind says nothing about the others.
     if (timeMs < this.timeMs - 2 * STEP_MS_MAX) return;
     if (timeMs <= this.timeMs || timeMs <= this.#lastMs + STEP_MS_MAX) {
-      this.#lastMs = timeMs;
-      if (timeMs > this.timeMs) this.timeMs = timeMs;
-      this.#latestMs = -1;
+      this.#lastMs = this.#possibleMs(timeMs, sentMs);
+      this.raise(this.#lastMs);
+      this.#latestMs = timeMs > this.timeMs ? timeMs : -1;
       this.#witnessCount = Math.max(0, this.#witnessCount - OBJECTION_WEIGHT);
+      this.#agreedSinceMs = undefined;
+      if (this.#witnessCount === 0) this.#commonMs = -1;
       return;
     }
-    const isFirst = this.#witnessCount++ === 0;
     if (timeMs > this.#latestMs || timeMs < this.#latestMs - STEP_MS_MAX) this.#latestMs = timeMs;
-    // No event happens after its record is sent. Test drivers leave the timestamp at 0.
-    const possibleMs = sentMs > 0 ? Math.min(timeMs, sentMs) : timeMs;
-    const stepMs = possibleMs - this.#commonMs;
-    if (isFirst || this.#commonMs < 0 || stepMs < -STEP_MS_MAX || (stepMs > 0 && stepMs <= STEP_MS_MAX))
-      this.#commonMs = possibleMs;
-    if (this.#witnessCount < WITNESS_COUNT) return;
-    this.raise(Math.min(this.#commonMs, this.#presentMs()));
-    this.#witnessCount = 1;
-    this.#commonMs = -1;
+    const stepMs = timeMs - this.#commonMs;
+    if (this.#commonMs < 0 || stepMs < -STEP_MS_MAX || (stepMs > 0 && stepMs <= STEP_MS_MAX)) this.#commonMs = timeMs;
+    if (++this.#witnessCount >= WITNESS_COUNT) this.#believe(this.#possibleMs(this.#commonMs, sentMs));
   }
 
   /**
-   * Notes that no record follows for now, so that none can object to a jump. The jump counts if it agrees with the wall
-   * clock, or when the partition has become quiet. Returns whether the time has advanced.
+   * Notes that no record follows for now. The last record counts if it agrees with the wall clock, or when the partition
+   * has become quiet. If records have kept coming for as long without an objection, the time that all have reached
+   * counts. Returns whether the time has advanced.
    */
   noteEnd(): boolean {
     this.hasBacklog = false;
     if (this.#latestMs < 0) return false;
     const { quietAfterMs } = this.#host;
-    const [beforeMs, nowMs, presentMs] = [this.timeMs, this.#host.nowMs(), this.#presentMs()];
+    const waitMs = Number.isFinite(quietAfterMs) ? quietAfterMs : QUIET_AFTER_MS;
+    const [beforeMs, nowMs, presentMs] = [this.timeMs, this.#host.nowMs(), this.#readClock()];
+    const lastMs = Math.min(this.#latestMs, presentMs);
     this.#endSinceMs ??= nowMs;
-    const isQuiet = nowMs - this.#endSinceMs >= (Number.isFinite(quietAfterMs) ? quietAfterMs : QUIET_AFTER_MS);
-    const isPresent = Math.abs(this.#latestMs - presentMs) <= STEP_MS_MAX;
-    if (isPresent || isQuiet) this.raise(isPresent ? this.#latestMs : Math.min(this.#latestMs, presentMs));
-    if (this.timeMs >= this.#latestMs) [this.#witnessCount, this.#latestMs] = [0, -1];
+    if (this.#commonMs >= 0) this.#agreedSinceMs ??= nowMs;
+    if (Math.abs(this.#latestMs - presentMs) <= STEP_MS_MAX || nowMs - this.#endSinceMs >= waitMs)
+      this.#believe(lastMs);
+    else if (nowMs - (this.#agreedSinceMs ?? nowMs) >= waitMs) this.#believe(Math.min(this.#commonMs, lastMs));
+    if (this.timeMs >= this.#latestMs) this.#latestMs = -1;
     return this.timeMs > beforeMs;
   }
 
@@ -97,8 +101,23 @@ export class PartitionTime {
     this.#lastMs = timeMs;
   }
 
-  #presentMs(): number {
-    return Math.floor(this.#host.horizonMs() - FUTURE_MS_MAX);
+  /** Ends a doubt. A further jump needs new witnesses. */
+  #believe(timeMs: number): void {
+    this.raise(timeMs);
+    this.#witnessCount = 0;
+    this.#commonMs = -1;
+    this.#agreedSinceMs = undefined;
+  }
+
+  /** No event happens after the present, or after its record is sent. In a test driver, neither says anything. */
+  #possibleMs(timeMs: number, sentMs: number): number {
+    const presentMs = timeMs > this.#presentMs ? this.#readClock() : this.#presentMs;
+    return Math.min(timeMs, presentMs, sentMs > 0 && Number.isFinite(presentMs) ? sentMs : timeMs);
+  }
+
+  #readClock(): number {
+    this.#presentMs = Math.floor(this.#host.horizonMs() - FUTURE_MS_MAX);
+    return this.#presentMs;
   }
 }
 

@@ -39,6 +39,25 @@ describe('wrong clocks on a cluster', () => {
     expect(metric(app, 'dropped_records_total')).toBe(0);
   });
 
+  test('a truck that is ahead and sends its buffer makes no punctual position late', async () => {
+    const on = await stage({ partitions: 1 });
+    const builder = streams();
+    const counts = builder.stream(WORDS).groupByKey().windowedBy(tumbling('1m')).count({ store: 'counts' });
+    counts
+      .toStream()
+      .selectKey((_, { key }) => key)
+      .to(COUNTS);
+    const app = await on.run(builder);
+    await on.producer.send('words', { key: 'right', value: '' });
+    await until(() => on.counts).toHaveLength(1);
+    for (let index = 0; index < 60; index++)
+      on.producer.enqueue('words', { key: 'wrong', value: '', timestamp: Date.now() + 10_000 * index });
+    await on.producer.send('words', { key: 'right', value: '' });
+    await app.caughtUp();
+    expect(metric(app, 'dropped_records_total')).toBe(0);
+    await until(() => on.counts).toHaveLength(62);
+  });
+
   test('the records behind a wrong one in a backlog still meet their partners', async () => {
     const on = await stage({ partitions: 1 });
     const baseMs = Date.now() - 180 * MINUTE_MS;

@@ -147,6 +147,36 @@ describe('time of a partition', () => {
     expect(timesAfter(wallMs + HOUR_MS)).toEqual([BASE_MS, wallMs + QUIET_AFTER_MS]);
   });
 
+  test('small steps do not take it beyond the wall clock, and the last one counts when the clock reaches it', () => {
+    const { time, after } = partition(BASE_MS, BASE_MS);
+    for (const index of range(60)) {
+      time.noteWaiting(BASE_MS + 10_000 * index);
+      time.note(BASE_MS + 10_000 * index, BASE_MS + 10_000 * index);
+    }
+    expect(after(0)).toBe(BASE_MS);
+    time.note(BASE_MS + 200, BASE_MS + 200);
+    expect([after(100), after(1_000)]).toEqual([BASE_MS + 100, BASE_MS + 200]);
+  });
+
+  test('in a backlog, small steps do not take it beyond the timestamps of their records', () => {
+    const { time } = partition(BASE_MS, 2 * BASE_MS);
+    for (const index of range(60)) time.note(BASE_MS + 10_000 * index, BASE_MS + 7);
+    expect(time.timeMs).toBe(BASE_MS + 7);
+  });
+
+  test.each([
+    ['alone', () => []],
+    ['beside a clock that is ahead', (rightMs: number) => [rightMs + 10 * MINUTE_MS]],
+  ])('it follows a feed that lags and never pauses, %s', (_name, others) => {
+    const { time, after } = partition(-1, BASE_MS + HOUR_MS);
+    const times = range(20).map((second) => {
+      const rightMs = BASE_MS + 1_000 * second;
+      for (const timeMs of [rightMs, ...others(rightMs)]) time.note(timeMs, rightMs + HOUR_MS);
+      return after(1_000);
+    });
+    expect(times).toEqual(range(20).map((second) => (second < 4 ? -1 : BASE_MS + 1_000 * second)));
+  });
+
   test('one right record refutes many wrong ones in a row', () => {
     const { time, after } = partition(BASE_MS, 2 * BASE_MS);
     for (const index of range(600)) time.note(BASE_MS + HOUR_MS + index, 0);
