@@ -46,6 +46,7 @@ export function encodeMetadata({
   streamTimeMs,
   timeMs,
   jumpMs,
+  witnesses,
   setBackMs,
   progress,
   positions,
@@ -58,6 +59,7 @@ export function encodeMetadata({
   let text = `${STREAMS_OFFSET_PREFIX}${streamTimeMs}`;
   if (timeMs !== undefined) text += ` timeMs=${timeMs}`;
   if (jumpMs !== undefined) text += ` jumpMs=${jumpMs}`;
+  if (witnesses !== undefined) text += ` witnesses=${witnesses.count} commonMs=${witnesses.commonMs}`;
   if (setBackMs > 0) text += ` setBackMs=${setBackMs}`;
   for (const [tag, progressMs] of progress) text += ` ${PROGRESS_PREFIX}${tag}=${progressMs}`;
   for (const [tag, offset] of positions) text += ` ${POSITION_PREFIX}${tag}=${offset}`;
@@ -95,10 +97,12 @@ export function decodeMetadata(text: string): OffsetMetadata {
   const byTag = (prefix: string): Map<string, number> =>
     new Map(fields.flatMap(([name, value]) => (name.startsWith(prefix) ? [[name.slice(prefix.length), value]] : [])));
   const dropped = DROP_REASONS.map((reason) => [reason, numberOf(reason) ?? 0] as const);
+  const [count, commonMs = -1] = [numberOf('witnesses'), numberOf('commonMs')];
   return {
     streamTimeMs: numberOf('streamTimeMs') ?? -1,
     timeMs: numberOf('timeMs'),
     jumpMs: numberOf('jumpMs'),
+    ...(count !== undefined && { witnesses: { count, commonMs } }),
     setBackMs: numberOf('setBackMs') ?? 0,
     ...Object.fromEntries(fields.filter(([name]) => HISTORY_FIELDS.some((each) => each === name))),
     progress: byTag(PROGRESS_PREFIX),

@@ -6,6 +6,7 @@
  */
 import { FUTURE_MS_MAX, QUIET_AFTER_MS } from './progress.ts';
 import type { TimeHost } from './task.ts';
+import type { TimeReport } from './time-report.ts';
 
 /** A clock that is less ahead leaves the other half of the default grace to disorder. */
 export const STEP_MS_MAX = 30_000;
@@ -22,11 +23,11 @@ export class PartitionTime {
   readonly #host: TimeHost;
   /** Steps are measured from the last record. From the largest time, a fast clock could creep away from the others. */
   #lastMs: number;
-  #witnessCount = 0;
+  #witnessCount: number;
   /** The time of the last record, if it has not followed that; otherwise -1. */
   #latestMs: number;
   /** The time that all witnesses have reached. */
-  #commonMs = -1;
+  #commonMs: number;
   /** When it first was at its end after the last record. */
   #endSinceMs: number | undefined;
   /** The same after the first witness to which no record has objected. */
@@ -34,16 +35,23 @@ export class PartitionTime {
   /** The last reading of the wall clock. Infinity in a test driver. */
   #presentMs = -1;
 
-  constructor(host: TimeHost, { timeMs, jumpMs }: { readonly timeMs: number; readonly jumpMs: number | undefined }) {
+  constructor(host: TimeHost, { timeMs = -1, jumpMs, witnesses }: Pick<TimeReport, 'timeMs' | 'jumpMs' | 'witnesses'>) {
     this.#host = host;
     this.timeMs = timeMs;
     this.#lastMs = timeMs;
     this.#latestMs = jumpMs ?? -1;
+    this.#witnessCount = witnesses?.count ?? 0;
+    this.#commonMs = witnesses?.commonMs ?? -1;
   }
 
   /** The target of a jump that is in doubt, or of a step into the future. */
   get jumpMs(): number | undefined {
     return this.#latestMs >= 0 ? this.#latestMs : undefined;
+  }
+
+  /** They are committed, so that a restart does not change which records of a backlog are late. */
+  get witnesses(): TimeReport['witnesses'] {
+    return this.#witnessCount > 0 ? { count: this.#witnessCount, commonMs: this.#commonMs } : undefined;
   }
 
   /** Notes the time of its next record, which waits while other sources go first. */

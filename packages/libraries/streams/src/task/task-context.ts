@@ -53,11 +53,11 @@ export class TaskContext {
   constructor(host: TaskHost, followed: ReadonlySet<string>) {
     this.host = host;
     this.followed = followed;
-    for (const [source, { streamTimeMs, timeMs = -1, jumpMs }] of host.time.reports) {
+    for (const [source, { streamTimeMs, timeMs = -1, jumpMs, witnesses }] of host.time.reports) {
       this.streamTimeMs = Math.max(this.streamTimeMs, streamTimeMs);
       // Only a followed source has a time of its own in the commit.
       const startMs = followed.has(source) || host.time.reports.size > 1 ? timeMs : streamTimeMs;
-      this.sourceTimes.set(source, new PartitionTime(host.time, { timeMs: startMs, jumpMs }));
+      this.sourceTimes.set(source, new PartitionTime(host.time, { timeMs: startMs, jumpMs, witnesses }));
     }
   }
 

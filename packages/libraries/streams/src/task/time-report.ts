@@ -9,6 +9,8 @@ export interface TimeReport {
   readonly timeMs: number | undefined;
   /** A later time of this source, which is still in doubt. */
   readonly jumpMs?: number | undefined;
+  /** The records that bear a jump out so far, and the time that all of them have reached. */
+  readonly witnesses?: { readonly count: number; readonly commonMs: number } | undefined;
   /** The most by which a processor of the task has set a timestamp back. */
   readonly setBackMs: number;
   /** The progress of the task in the repartition topics that it writes, by their tags. */

@@ -59,12 +59,13 @@ export function createTask(
       const progress = new Map<string, number>();
       for (const feed of task.feeds)
         progress.set(feed.tag, Math.min(feed.progressMs(), progress.get(feed.tag) ?? Number.POSITIVE_INFINITY));
-      const { timeMs, jumpMs } = task.sourceTimes.get(name) ?? {};
+      const { timeMs, jumpMs, witnesses } = task.sourceTimes.get(name) ?? {};
       return {
         // -1 would say that it has processed no record.
         streamTimeMs: Math.max(task.streamTimeMs, Math.min(0, task.largestMs)),
         timeMs: followed.has(name) ? timeMs : undefined,
         jumpMs,
+        witnesses,
         setBackMs: Math.max(0, ...task.processors.map(({ setBackMs }) => setBackMs)),
         progress,
       };

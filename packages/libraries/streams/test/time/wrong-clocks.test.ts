@@ -71,6 +71,20 @@ describe('wrong clocks', () => {
     expect(driver.dropped.late).toBe(1);
   });
 
+  test('the witnesses of a jump count also across restarts', () => {
+    const driver = driverOf(counting(tumbling('1m')));
+    const positions = range(WITNESS_COUNT).map((index) => ({
+      key: 'k',
+      value: '',
+      timestamp: BASE_MS + 1_000 * index,
+    }));
+    driver.pipe(LEFT, positions.slice(0, -1));
+    driver.restart();
+    play(driver, `wrong=a@${BASE_MS + HOUR_MS} k=late@${BASE_MS}`);
+    driver.pipe(LEFT, positions.slice(-1));
+    expect(driver.deadLetters.map(({ timestamp }) => timestamp)).toEqual([BASE_MS]);
+  });
+
   test('a record that is ahead runs no punctuation, and expires no partner of a join', () => {
     const times: number[] = [];
     const driver: TestDriver = driverOf((builder) => {
