@@ -104,7 +104,7 @@ export function runningWorkProblems(facts: WorkFacts, series: WorkSeries): Clust
     late &&
       problemOf('late-records-dropped', {
         summary: `${title} has dropped ${counted(late.count, 'late record')}`,
-        cause: 'their time windows had closed before they arrived',
+        cause: 'their time windows had closed before they arrived, or a join had no row of their time',
         nextStep: `see them with \`moldau dead-letter list ${letterTopicWord(work.deadLetterTopics)}\`; check the clocks and delays of the producers, or lengthen the grace period of the windows`,
         sinceMs: late.sinceMs,
       }),

@@ -35,6 +35,7 @@ export async function lossesOf(
     topicId,
     recreatedAtMs,
     isStream,
+    isJoined,
     unreadCount = 0,
   }: Source): Promise<string | undefined> => {
     const now = existing.get(topic);
@@ -46,7 +47,7 @@ export async function lossesOf(
     const deletedCount = starts.reduce((sum, { offset }) => sum + Number(offset), 0) - unreadCount;
     if (deletedCount > 0) return `has deleted its oldest records, ${deletedCount} by their offsets`;
     // A manifest of 0.3.0 has ids only for the sources of tables.
-    if (!(isStream ?? topicId === undefined)) return undefined;
+    if (!isJoined && !(isStream ?? topicId === undefined)) return undefined;
     const [configs] = await admin.describeConfigs([{ type: 'topic', name: topic }], options);
     const policy = configs?.entries.find(({ name }) => name === 'cleanup.policy')?.value ?? '';
     return policy.includes('compact') ? 'is compacted, so it may have only the last record of each key' : undefined;

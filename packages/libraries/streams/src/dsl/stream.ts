@@ -1,6 +1,6 @@
 import type { Codec } from '@moldau/client';
 import { type JoinWindowOptions, joinStreams } from '../joins/stream-stream.ts';
-import { joinStreamGlobal, joinStreamTable } from '../joins/stream-table.ts';
+import { joinStreamGlobal, joinStreamTable, type TableJoinOptions } from '../joins/stream-table.ts';
 import { checkSameBuilder, extend, extendWithinStep, type Flow, labelOf, withNulls } from '../steps/flow.ts';
 import { commonPlacement } from '../steps/placement.ts';
 import { type Processor, type ProcessorOptions, processWith } from '../steps/processor.ts';
@@ -22,11 +22,6 @@ type Records<K, V> = { readonly flow: Flow<K, V> };
 type Joiner<L, R, Out> = (value: L, other: R) => Out;
 /** Joins drop tombstones, and pass on a missing key as null. */
 type Joined<K, Out> = Stream<NonNullable<K> | null, Out>;
-
-export interface TableJoinOptions {
-  /** Name of the repartition topic, if the stream needs one. Default: derived from the topics or stores before it. */
-  readonly name?: string | undefined;
-}
 
 /** Records one after the other. Functions get the value first, and must not change their arguments. */
 export class Stream<K, V> {
@@ -234,13 +229,13 @@ export class Stream<K, V> {
     );
   }
 
-  /** Joins each record with the row that its key had at the record's time. Changes of the table have no result. */
+  /** Joins each record with the row that its key had at the record's time, or the current one if it is computed. Changes of the table have no result. */
   joinTable<R, Out>(
     table: Table<NonNullable<K>, R>,
     joiner: Joiner<NonNullable<V>, R, Out>,
     options: TableJoinOptions = {},
   ): Joined<K, Out> {
-    return new Stream(joinStreamTable(withNulls(this.flow), table.flow, { both: joiner }, options.name));
+    return new Stream(joinStreamTable(withNulls(this.flow), table.flow, { both: joiner }, options));
   }
 
   /** Like `joinTable`. A record without a row is joined with null. */
@@ -249,7 +244,7 @@ export class Stream<K, V> {
     joiner: Joiner<NonNullable<V>, R | null, Out>,
     options: TableJoinOptions = {},
   ): Joined<K, Out> {
-    return new Stream(joinStreamTable(withNulls(this.flow), table.flow, { both: joiner, left: joiner }, options.name));
+    return new Stream(joinStreamTable(withNulls(this.flow), table.flow, { both: joiner, left: joiner }, options));
   }
 
   /** Joins each record with the newest row whose key the selector returns. */

@@ -5,6 +5,7 @@ import { bytesEqual, encodeChecked, MalformedBytesError } from '@moldau/base';
 import { bytes, type Codec } from '@moldau/client';
 import {
   checkSameBuilder,
+  EXPIRED,
   extend,
   extendWithinStep,
   type Flow,
@@ -15,11 +16,14 @@ import {
 import { partitionerTo, placedLike } from '../steps/placement.ts';
 import { NAME_THE_STORE, storedTable } from '../steps/tables.ts';
 import { internalTopic, keepKeyed, keepValued, readTopic, writeTopic } from '../steps/topics.ts';
-import { NO_BYTES, NUMBER_BYTES, numberAt, pack } from '../stores/layout.ts';
+import { copyOf, NO_BYTES, NUMBER_BYTES, numberAt, pack } from '../stores/layout.ts';
 import { StoreAccess, scan } from '../stores/store-access.ts';
+import { HISTORY_LAYOUT } from '../stores/table-history.ts';
 import { decoderOf, encoderOf, guarded } from '../task/failure.ts';
+import { perTask } from '../task/task-context.ts';
 import { leastTime } from '../topology/flow-time.ts';
 import type { Encoder, Topic } from '../topology/topic.ts';
+import type { StoreSpec } from '../topology/topology.ts';
 import { TopologyError } from '../topology-error.ts';
 import { guardedJoiners, type Joiners, joinRows, kindOf } from './joiners.ts';
 
@@ -68,13 +72,25 @@ export function joinForeign<K, L, F, R, Out>(
   const foreignKeyOf = (row: L | null, key: K): F | null => (row === null ? null : (select(row, key) ?? null));
   const bytesOf = (foreignKey: F | null): Uint8Array | null => (foreignKey === null ? null : encodeForeign(foreignKey));
 
+  // No stream waits for the answers. If one joins the results, this store has the left keys whose new foreign key has none yet.
+  const [unanswered, stores]: [string, StoreSpec[]] = [`${store}-unanswered`, []];
+  const unansweredOf = perTask((task) => (stores.length > 0 ? new StoreAccess(task, unanswered) : undefined));
+  const noteUnanswered = (access: StoreAccess | undefined, key: K, next: Uint8Array | undefined): void => {
+    if (access === undefined) return;
+    const entry = copyOf(encodeKey(key));
+    const previous = access.get(entry);
+    if ((previous === undefined) !== (next === undefined)) access.replace(entry, { previous, next });
+  };
+
   left.needOld();
-  const asked = extend<K, L | null, F, Uint8Array>(left, { kind: 'subscribe' }, (next, task) => {
+  const asked = extend<K, L | null, F, Uint8Array>(left, { kind: 'subscribe', stores }, (next, task) => {
+    const waiting = unansweredOf(task);
     return (key, row, timestamp, old = null) => {
       const [from, to] = [foreignKeyOf(old, key), foreignKeyOf(row, key)];
       const ask = (foreignKey: F, request: number): void =>
         next(foreignKey, pack(Uint8Array.of(request), encodeKey(key)), timestamp);
       const leaves = from !== null && !isSame(bytesOf(from), bytesOf(to));
+      if (leaves || from === null) noteUnanswered(waiting, key, to === null ? undefined : SUBSCRIBED);
       if (leaves) ask(from, to === null && !joiners.left ? REQUEST.leaveAndAnswer : REQUEST.leave);
       if (to !== null) ask(to, leaves || joiners.left ? REQUEST.subscribe : REQUEST.subscribeQuietly);
       else if (from === null && row !== null && !joiners.left) task.ignore(store, 'no-key');
@@ -99,17 +115,30 @@ export function joinForeign<K, L, F, R, Out>(
   const step = { kind: `${kindOf(joiners)}Foreign`, inputs: [left.outlet.step] };
   type Result = { readonly row: Out | null; readonly isQuiet: boolean };
   const results = extend<K, Response<R>, K, Result>(answered, step, (next, task) => {
-    const read = left.lookup(task);
+    const [read, waiting] = [left.lookup(task), unansweredOf(task)];
     return (key, { foreignKey, row, isQuiet }, timestamp) => {
       const current = read(key).value;
       if (!isSame(foreignKey, bytesOf(foreignKeyOf(current, key)))) return;
+      noteUnanswered(waiting, key, undefined);
       next(key, { row: joinRows(joiners, current, row), isQuiet }, timestamp);
     };
   });
   const kept = { kind: 'materialize', store, value };
-  return storedTable({ ...results, key: keys }, kept, (before, set, _key, { row, isQuiet }, timestamp) => {
+  const table = storedTable({ ...results, key: keys }, kept, (before, set, _key, { row, isQuiet }, timestamp) => {
     if (row !== null || before.value !== null || !isQuiet) set(row, timestamp);
   });
+  return {
+    ...table,
+    needHistory() {
+      if (stores.length > 0) return;
+      left.graph.claim('store', unanswered, NAME_THE_STORE);
+      stores.push({ name: unanswered, layout: HISTORY_LAYOUT, isOrdered: false });
+    },
+    lookup(task) {
+      const [read, waiting] = [table.lookup(task), unansweredOf(task)];
+      return (key, atMs) => (atMs !== undefined && waiting?.get(encodeKey(key)) !== undefined ? EXPIRED : read(key));
+    },
+  };
 }
 
 /** Adds the step beside the right table. Key of its store: length of the foreign key, foreign key, 1, left key. */

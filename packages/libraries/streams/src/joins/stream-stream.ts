@@ -96,6 +96,7 @@ export function joinStreams<K, L, R, Out>(
   const inputTime = leastTime(left.flow.time, right.flow.time);
   const isFollowing = leftAlone !== undefined || isCarried(inputTime);
   const outlet = graph.add<K | null, Out>({
+    graceMs,
     kind,
     inputs: [left.flow.outlet.step, right.flow.outlet.step],
     stores: [left, right].map((side) => ({

@@ -1,18 +1,37 @@
-import { checkSameBuilder, EXPIRED, extend, type Flow, isPresent, labelOf, type TableFlow } from '../steps/flow.ts';
+import {
+  checkSameBuilder,
+  EXPIRED,
+  extend,
+  type Flow,
+  isPresent,
+  labelOf,
+  NEWER,
+  type TableFlow,
+} from '../steps/flow.ts';
 import { checkPlacement, partitionerTo } from '../steps/placement.ts';
 import type { GlobalTable } from '../steps/tables.ts';
 import { keepKeyed, keepValued, repartition } from '../steps/topics.ts';
 import { guarded } from '../task/failure.ts';
 import type { TaskContext } from '../task/task-context.ts';
+import type { Duration } from '../topology/duration.ts';
 import type { Receive } from '../topology/graph.ts';
+import { graceAfterMs, hasOwnTimes } from '../topology/lineage.ts';
+import { graceOf } from '../windows/windows.ts';
 import { arePlacedDifferently, commonKey, guardedJoiners, type Joiners, kindOf } from './joiners.ts';
 
-/** Joins each record with the row that its key had at the time of the record. */
+export interface TableJoinOptions {
+  /** Name of the repartition topic, if the stream needs one. Default: derived from the topics or stores before it. */
+  readonly name?: string | undefined;
+  /** How long replaced rows are kept for records that are out of order. Default: one minute, or the longest grace after it. */
+  readonly grace?: Duration | undefined;
+}
+
+/** Joins each record with the row that its key had at the time of the record, or with the current one if it is computed. */
 export function joinStreamTable<K, L, R, Out>(
   stream: Flow<K | null, L | null>,
   table: TableFlow<K, R>,
   joiners: Joiners<L, R, Out>,
-  name = `${stream.anchor}-${table.anchor}-join`,
+  { name = `${stream.anchor}-${table.anchor}-join`, grace }: TableJoinOptions,
 ): Flow<K | null, Out> {
   const placement = arePlacedDifferently(stream, table) ? undefined : stream.placement;
   const key = commonKey<K | null>(name, { ...stream, placement }, table);
@@ -22,11 +41,14 @@ export function joinStreamTable<K, L, R, Out>(
     ? checkPlacement(usable, name)
     : repartition(usable, name, { partitioner: partitionerTo(table, name) });
   input.graph.copartition([...input.origins, ...table.origins]);
+  const { steps } = input.graph;
+  const { graceMs } = graceOf(grace);
   const step = {
     kind: `${kindOf(joiners)}Table`,
     inputs: [table.outlet.step],
     time: input.time,
     tableTime: table.time,
+    readsHistory: hasOwnTimes(steps, table.outlet.step),
   };
   const joined = extend<K | null, L, K | null, Out>(input, step, (next, task) => {
     const read = table.lookup(task);
@@ -35,11 +57,16 @@ export function joinStreamTable<K, L, R, Out>(
       (_value, rowKey) => rowKey,
       (rowKey: K, atMs) => {
         const row = read(rowKey, atMs);
+        // No row at that time may be right, so it is no letter. It may also come from clocks that differ.
+        if (row === NEWER && !joiners.left) task.ignore(name, 'late');
         return row === EXPIRED ? undefined : row.value;
       },
     );
   });
-  table.needHistory?.(input.time);
+  table.needHistory?.({
+    time: input.time,
+    graceMs: () => (grace === undefined ? Math.max(graceMs, graceAfterMs(steps, joined.outlet.step)) : graceMs),
+  });
   return { ...joined, key };
 }
 
@@ -62,7 +89,7 @@ export function joinStreamGlobal<K, L, G, R, Out>(
   return { ...joined, key: stream.key };
 }
 
-/** @param read returns undefined if the row of that time is no longer known */
+/** @param read returns undefined if the row of that time is not known */
 function lookUpAndJoin<K, L, G, R, Out>(
   step: { task: TaskContext; name: string; joiners: Joiners<L, R, Out>; next: Receive<K, Out> },
   select: (value: L, key: K) => G | null | undefined,

@@ -32,6 +32,8 @@ export interface Manifest {
     readonly firstPartitionCount?: number;
     /** Whether its steps act on each record, and not on the last of each key. Missing in a manifest of 0.3.0. */
     readonly isStream?: boolean;
+    /** Set if a stream joins a table that is made from it, so that its replaced records matter too. */
+    readonly isJoined?: true;
     /** The sum of its log starts when the application first had it as the input of a store. Missing if 0 or unknown. */
     readonly unreadCount?: number | undefined;
     /** Set for an input of a store that was added or created again, until a start finds all of its offsets. */

@@ -146,6 +146,7 @@ export async function prepareTopics(topology: Topology, settings: Settings): Pro
           isInternal: ref.isInternal,
           ...(first < partitionCount && { firstPartitionCount: first }),
           isStream: !ref.needsTombstones,
+          ...(topology.time.joined.has(ref.name) && { isJoined: true as const }),
           unreadCount: ref.isInternal ? undefined : unread.get(name),
           ...(added.has(name) && { isNew: true as const }),
           ...(topicId !== name && { topicId, recreatedAtMs: recreatedAtMs(name) }),

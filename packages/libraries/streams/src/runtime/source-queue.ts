@@ -1,4 +1,4 @@
-import { Fifo } from '@moldau/base';
+import { Fifo, present } from '@moldau/base';
 import type { Message, PartitionName } from '@moldau/client';
 import { GRACE_MS_DEFAULT } from '../task/progress.ts';
 import type { DropReason, Task } from '../task/task.ts';
@@ -13,14 +13,18 @@ import { bytesOf, type Cursor } from './read-logs.ts';
  */
 export const FETCH_WAIT_MS_MAX = 30_000;
 
-/** A record has a wrong clock if so many after it are far behind it. One alone may be late itself. */
-const WITNESS_COUNT = 3;
+/** A record has a wrong clock if those after it that are far behind it lead by so many. One alone may be late itself. */
+const MAJORITY_COUNT = 3;
+/** Records after a jump in time that are asked. A device that was offline sends many of its own in a row. */
+const LOOK_AHEAD_COUNT = 1_000;
 
 /** Where a queue begins. */
 export interface QueueStart extends Cursor {
   readonly source: TopicRef;
   readonly metadata: string;
   readonly lane: number;
+  /** Whether its records go before those of other sources that are up to the default grace older. */
+  readonly isAhead?: boolean;
   /** Returns the time after which timestamps are not trusted. */
   readonly horizonMs: () => number;
 }
@@ -43,11 +47,14 @@ export class SourceQueue implements PartitionName {
   readonly dropped: Map<DropReason, number>;
   readonly #batches = new Fifo<{
     readonly messages: readonly Message[];
+    /** The event times of the messages, as far as they were needed. */
+    readonly times: number[];
     readonly bytes: number;
     readonly knownMs: number;
   }>();
   readonly #endAtStart: bigint;
   readonly #horizonMs: () => number;
+  readonly #aheadMs: number;
   #trustedMs = -1;
   /** The largest trusted time up to its first record. */
   #largestMs: number;
@@ -62,13 +69,14 @@ export class SourceQueue implements PartitionName {
   /** Time since which it has been empty while another source had records. */
   #idleSinceMs: number | undefined;
 
-  constructor({ source, topic, partition, offset, end, metadata, lane, horizonMs }: QueueStart) {
+  constructor({ source, topic, partition, offset, end, metadata, lane, isAhead, horizonMs }: QueueStart) {
     const { dropped, next, timeMs = 0 } = decodeMetadata(metadata);
     this.metadata = metadata;
     this.dropped = new Map(dropped);
     this.lane = lane;
     this.#horizonMs = horizonMs;
-    this.#largestMs = Math.max(0, next?.timeMs ?? timeMs);
+    this.#aheadMs = isAhead ? GRACE_MS_DEFAULT : 0;
+    this.#largestMs = Math.max(0, next === undefined ? timeMs : next.timeMs + this.#aheadMs);
     this.#endAtStart = end;
     this.#end = end;
     this.source = source;
@@ -89,7 +97,7 @@ export class SourceQueue implements PartitionName {
 
   /** A place that none of its further records is before. */
   get nextPlace(): Place {
-    return this.#headPlace ?? { timeMs: this.#largestMs, lane: this.lane, offset: Number(this.cursor) };
+    return this.#headPlace ?? this.#placeAt(this.cursor);
   }
 
   /** Returns the place of its head. */
@@ -101,7 +109,7 @@ export class SourceQueue implements PartitionName {
     if (timeMs > this.#largestMs && timeMs <= this.#trustedMs && !this.#isOutlier(timeMs, task))
       this.#largestMs = timeMs;
     this.headTimeMs = timeMs;
-    this.#headPlace = { timeMs: this.#largestMs, lane: this.lane, offset: Number(head.offset) };
+    this.#headPlace = this.#placeAt(head.offset);
     return this.#headPlace;
   }
 
@@ -109,15 +117,24 @@ export class SourceQueue implements PartitionName {
   #isOutlier(timeMs: number, task: Pick<Task, 'timeOf'>): boolean {
     const behindMs = timeMs - GRACE_MS_DEFAULT;
     if (behindMs <= this.#largestMs) return false;
-    let count = 0;
-    for (let [batch, index] = [0, this.#index + 1]; batch < this.#batches.length; [batch, index] = [batch + 1, 0]) {
-      for (const next of this.#batches.at(batch)?.messages.slice(index, index + WITNESS_COUNT) ?? []) {
-        const nextMs = task.timeOf(this.source, next);
-        if (nextMs >= behindMs || nextMs < this.#largestMs - GRACE_MS_DEFAULT) return false;
-        if (++count === WITNESS_COUNT) return true;
+    let [majority, count] = [0, 0];
+    for (let [at, index] = [0, this.#index + 1]; at < this.#batches.length; [at, index] = [at + 1, 0]) {
+      const { messages, times } = present(this.#batches.at(at), 'a batch');
+      for (; index < messages.length; index++) {
+        if (++count > LOOK_AHEAD_COUNT) return false;
+        const nextMs = times[index] ?? task.timeOf(this.source, present(messages[index], 'a record'));
+        times[index] = nextMs;
+        if (nextMs >= behindMs) majority--;
+        // A source that is read ahead cannot come too early, so one record that would wait is enough.
+        else if (nextMs >= this.#largestMs - GRACE_MS_DEFAULT && (this.#aheadMs > 0 || ++majority === MAJORITY_COUNT))
+          return true;
       }
     }
     return false;
+  }
+
+  #placeAt(offset: bigint): Place {
+    return { timeMs: Math.max(0, this.#largestMs - this.#aheadMs), lane: this.lane, offset: Number(offset) };
   }
 
   get #first(): Message | undefined {
@@ -147,7 +164,7 @@ export class SourceQueue implements PartitionName {
     const bytes = bytesOf(messages);
     this.#end = end;
     if ((messages.at(-1)?.offset ?? 0n) >= this.#known.end) this.#known = { end, atMs: nowMs };
-    this.#batches.push({ messages, bytes, knownMs: this.#known.atMs });
+    this.#batches.push({ messages, times: [], bytes, knownMs: this.#known.atMs });
     this.bytes += bytes;
     this.#idleSinceMs = undefined;
     this.#behindSinceMs = nowMs;
@@ -178,7 +195,8 @@ export class SourceQueue implements PartitionName {
     this.headTimeMs = undefined;
     this.#headPlace = undefined;
     this.bytes = bytesOf(kept);
-    if (kept.length > 0) this.#batches.push({ messages: kept, bytes: this.bytes, knownMs: this.#known.atMs });
+    if (kept.length > 0)
+      this.#batches.push({ messages: kept, times: [], bytes: this.bytes, knownMs: this.#known.atMs });
     else this.offset = offset;
   }
 

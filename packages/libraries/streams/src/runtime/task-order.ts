@@ -11,11 +11,15 @@ import { type QueueStart, SourceQueue } from './source-queue.ts';
 import type { TimeWatch } from './time-watch.ts';
 
 /** Returns the queue for a source of a task. */
-export function queueOf({ plan }: Context, consumer: Consumer, start: Omit<QueueStart, 'lane'>): SourceQueue {
+export function queueOf(
+  { plan }: Context,
+  consumer: Consumer,
+  start: Omit<QueueStart, 'lane' | 'isAhead'>,
+): SourceQueue {
   const { source, topic, partition } = start;
-  const { sorted, ranks } = plan.topology.time;
+  const { sorted, ranks, ahead } = plan.topology.time;
   const lane = laneOf({ rank: ranks.indexOf(source.name), partition });
-  if (!sorted.has(source.name)) return new SourceQueue({ ...start, lane });
+  if (!sorted.has(source.name)) return new SourceQueue({ ...start, lane, isAhead: ahead.has(source.name) });
   return new SortedQueue({ ...start, lane }, { seek: (offset) => consumer.seek(topic, partition, offset) });
 }
 

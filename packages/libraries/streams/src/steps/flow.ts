@@ -34,20 +34,29 @@ export interface Placement {
 export interface TableFlow<K, V> extends Flow<K, V | null> {
   /**
    * Returns a function that reads the current value of a key. Its result is valid until the table changes. After
-   * `needHistory` it also reads the value as of a time, or returns {@link EXPIRED}.
+   * `needHistory` it also reads the value as of a time, or returns {@link EXPIRED} or {@link NEWER}.
    */
   lookup(task: TaskContext): (key: K, atMs?: number) => Stamped<V | null>;
-  /** Asks for the rows that the records of a stream may still meet. Windows have only their current value. */
-  readonly needHistory?: (stream: FlowTime) => void;
+  /** Asks for the rows that the records of a stream may still meet. A computed table has only its current ones. */
+  readonly needHistory?: (stream: JoiningStream) => void;
   /** Asks for the replaced value with each update. Without that it may be missing, because it can cost a copy. */
   needOld(): void;
   /** Only with windows: how long after its end a window closes. */
   readonly closeDelayMs?: number | undefined;
 }
 
+/** A stream that joins a table. */
+export interface JoiningStream {
+  readonly time: FlowTime;
+  /** Must be called after the topology is built. */
+  graceMs(): number;
+}
+
 export const ABSENT: Stamped<null> = { value: null, timestamp: -1 };
-/** Stands for a row that the history no longer has. */
+/** Stands for a row that the history no longer has, or that is still being computed. */
 export const EXPIRED: Stamped<null> = { value: null, timestamp: -1 };
+/** Stands for no row, if the key has got one since. */
+export const NEWER: Stamped<null> = { value: null, timestamp: -1 };
 
 /** A count needs no values, so they are neither encoded nor sent through its repartition topic. */
 export const PRESENCE: Codec<unknown> = { encode: () => NO_BYTES, decode: () => true };

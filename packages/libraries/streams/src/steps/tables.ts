@@ -20,9 +20,20 @@ import { perTask, type TaskContext } from '../task/task-context.ts';
 import { plausibleMs } from '../time/plausible.ts';
 import { type FlowTime, heldTime } from '../topology/flow-time.ts';
 import type { Graph } from '../topology/graph.ts';
+import { hasOwnTimes } from '../topology/lineage.ts';
 import { type Encoder, hasKeySchema, type Source } from '../topology/topic.ts';
 import type { StoreSpec } from '../topology/topology.ts';
-import { ABSENT, EXPIRED, extend, type Flow, labelOf, requireCodec, type TableFlow } from './flow.ts';
+import {
+  ABSENT,
+  EXPIRED,
+  extend,
+  type Flow,
+  type JoiningStream,
+  labelOf,
+  NEWER,
+  requireCodec,
+  type TableFlow,
+} from './flow.ts';
 import { placedLike } from './placement.ts';
 import { keepKeyed, readTopic } from './topics.ts';
 
@@ -53,8 +64,10 @@ export function storedTable<K, In, V>(
   let isOldNeeded = false;
   const { partitionKey = (bytes) => bytes }: Encoder<K> = codecs.key;
   const stores: StoreSpec[] = [{ ...keyValueSpec(store, codecs, { layout }), ...placedLike(flow, partitionKey) }];
-  const streams: FlowTime[] = [];
-  const pastOf = perTask((task) => (streams.length > 0 ? pastRows(task, { store, value, streams }) : undefined));
+  const streams: JoiningStream[] = [];
+  const pastOf = perTask((task) =>
+    streams.length > 0 ? pastRows(task, { store, value, streams, time: flow.time }) : undefined,
+  );
   const table = extend<K, In, K, V | null>(flow, { kind, stores }, (next, task) => {
     const [cache, past] = [cacheOf(task), pastOf(task)];
     return (key, input, timestamp) => {
@@ -78,7 +91,7 @@ export function storedTable<K, In, V>(
         past === undefined || atMs === undefined ? cache.entry(key) : past.at(cache.entry(key), atMs);
     },
     needHistory(stream) {
-      if (streams.push(stream) > 1) return;
+      if (!hasOwnTimes(flow.graph.steps, table.outlet.step) || streams.push(stream) > 1) return;
       flow.graph.claim('store', historyOf(store), NAME_THE_STORE);
       stores.push({ name: historyOf(store), layout: HISTORY_LAYOUT, isOrdered: true });
     },
@@ -95,18 +108,26 @@ function historyOf(store: string): string {
 /** Gives the rows of a table a past. */
 function pastRows<V>(
   task: TaskContext,
-  { store, value, streams }: { store: string; value: Codec<V>; streams: readonly FlowTime[] },
+  {
+    store,
+    value,
+    streams,
+    time,
+  }: { store: string; value: Codec<V>; streams: readonly JoiningStream[]; time: FlowTime },
 ) {
   const [encode, decode] = [encoderOf(store, value), decoderOf(store, value, 'state')];
-  const streamsMs = (): number => Math.min(...streams.map((time) => time.of(task)));
-  const history = new TableHistory(task, historyOf(store), streamsMs);
+  const streamsMs = (): number => Math.min(...streams.map((stream) => stream.time.of(task)));
+  const tableMs = (): number => Math.max(...time.sources.map(({ name }) => task.sourceTimes.get(name)?.timeMs ?? -1));
+  const graceMs = Math.max(...streams.map((stream) => stream.graceMs()));
+  const history = new TableHistory(task, historyOf(store), { streamsMs, tableMs, graceMs });
   return {
     at(row: CacheEntry<V>, atMs: number): Stamped<V | null> {
       const isCurrent = row.value !== null && (row.timestamp <= atMs || row.timestamp > plausibleMs(task.host.time));
-      const found = isCurrent ? undefined : history.at(row.storeKey, atMs);
+      const found = isCurrent ? undefined : history.at(row.storeKey, atMs, row.value !== null);
       if (found === 'unknown') return EXPIRED;
       if (atMs > row.joinedMs) row.joinedMs = atMs;
-      return isCurrent ? row : found === undefined ? ABSENT : unstamp(found, decode);
+      if (found !== undefined) return unstamp(found, decode);
+      return isCurrent ? row : row.value === null ? ABSENT : NEWER;
     },
     /** Must be called before the row changes. */
     note(row: CacheEntry<V>, next: V | null, timestamp: number): void {
@@ -159,6 +180,7 @@ export function tableView<K, V, R>(
       return (key, atMs) => {
         const row = read(key, atMs);
         if (row === EXPIRED) return EXPIRED;
+        if (row === NEWER) return NEWER;
         const result = apply(key, row.value);
         return result === null ? ABSENT : { value: result, timestamp: row.timestamp };
       };

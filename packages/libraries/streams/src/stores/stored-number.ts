@@ -2,7 +2,7 @@ import { numberAt, pack, TAGS } from './layout.ts';
 import type { StoreAccess } from './store-access.ts';
 
 /** 0 is the id of the stream time. */
-const IDS = { newest: 1, sequence: 2, complete: 3 } as const;
+const IDS = { newest: 1, sequence: 2, complete: 3, removed: 4, began: 5 } as const;
 
 /** A number that only grows, and is kept in the store of its step. */
 export class StoredNumber {

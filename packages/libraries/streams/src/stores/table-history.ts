@@ -1,7 +1,7 @@
 // The rows that a table has replaced, for streams that join it as of their own time. The key of an entry is that of a time
 // store, with the time until which the row was valid. Its value is the stamped row. The spans of a key do not overlap,
 // and the table had no row between them. So a new row costs no entry.
-import { GRACE_MS_DEFAULT } from '../task/progress.ts';
+import { FUTURE_MS_MAX, GRACE_MS_DEFAULT } from '../task/progress.ts';
 import type { TaskContext } from '../task/task-context.ts';
 import { numberAt, pack, TAGS } from './layout.ts';
 import { StoreAccess, scan } from './store-access.ts';
@@ -11,8 +11,8 @@ import { parseTimeKey, timeEntries, timeKey } from './time-store.ts';
 /** A store of this layout may start empty, and knows what it lacks. */
 export const HISTORY_LAYOUT = 'history';
 const SEGMENT_MS = 60_000;
-/** How far the history goes back for a stream whose time stands still: the default retention of topics. */
-const AGE_MS_MAX = 7 * 86_400_000;
+/** Above so many entries it no longer waits for a stream whose time stands still. They take a few MB. */
+const WAITING_COUNT_MAX = 10_000;
 /** A flush deletes this many expired entries more than were written since the last one, so expiry catches up. */
 const EXPIRY_COUNT_EXTRA = 1_000;
 
@@ -22,27 +22,37 @@ export class TableHistory {
   readonly #newest: StoredNumber;
   /** It has all spans that end after this time. */
   readonly #completeFrom: StoredNumber;
+  /** The table may be older than its history. Before this time, a key that has no row now counts as one that had none. */
+  readonly #began: StoredNumber;
+  /** Their difference is the number of entries. */
+  readonly #added: StoredNumber;
+  readonly #removed: StoredNumber;
   #writeCount = 0;
 
-  /** @param streamsMs returns the least time of the streams that join the table */
-  constructor(task: TaskContext, name: string, streamsMs: () => number) {
+  /** @param times of the slowest stream that joins the table, and of the table. No wrong clock may move them. */
+  constructor(task: TaskContext, name: string, times: { streamsMs(): number; tableMs(): number; graceMs: number }) {
     this.#store = new StoreAccess(task, name);
     this.#newest = new StoredNumber(this.#store, 'newest');
     this.#completeFrom = new StoredNumber(this.#store, 'complete');
-    // The table may be older than its history.
-    if (this.#completeFrom.value < 0) this.#completeFrom.raise(Math.max(0, task.streamTimeMs));
+    this.#added = new StoredNumber(this.#store, 'sequence');
+    this.#removed = new StoredNumber(this.#store, 'removed');
+    this.#began = new StoredNumber(this.#store, 'began');
+    const presentMs = Math.floor(task.host.time.horizonMs()) - FUTURE_MS_MAX;
+    if (this.#began.value < 0) this.#began.raise(Math.max(0, Math.min(task.streamTimeMs, presentMs)));
     // Expiry changes a stored number, so it comes before the numbers are written.
-    task.onFlush.write.unshift(() =>
-      this.#expire(Math.max(streamsMs() - GRACE_MS_DEFAULT, task.streamTimeMs - AGE_MS_MAX)),
-    );
+    task.onFlush.write.unshift(() => {
+      const isFull = this.#added.value - this.#removed.value > WAITING_COUNT_MAX;
+      // The table may be read ahead of its streams.
+      this.#expire(Math.max(times.streamsMs(), isFull ? times.tableMs() - GRACE_MS_DEFAULT : -1) - times.graceMs);
+    });
   }
 
   /**
    * Returns the stamped row that a key had at a time before that of its present row; undefined if it had none, and
    * `unknown` if that is too long ago.
    */
-  at(key: Uint8Array, timeMs: number): Uint8Array | undefined | 'unknown' {
-    if (timeMs < this.#completeFrom.value) return 'unknown';
+  at(key: Uint8Array, timeMs: number, hasRow: boolean): Uint8Array | undefined | 'unknown' {
+    if (timeMs < this.#completeFrom.value || (hasRow && timeMs < this.#began.value)) return 'unknown';
     if (timeMs >= this.#newest.value) return undefined;
     const [first] = this.#endingAfter(key, timeMs);
     return first !== undefined && numberAt(first.value, 0) <= timeMs ? first.value : undefined;
@@ -59,6 +69,7 @@ export class TableHistory {
     // As in the table itself, an update that is out of order replaces those before it, from its own time on.
     for (const { timeMs: untilMs, value } of [...this.#endingAfter(key, timeMs)]) {
       this.#store.replace(entryKey(key, untilMs), { previous: value, next: undefined });
+      this.#removed.raise(this.#removed.value + 1);
       if (numberAt(value, 0) < timeMs) this.#add(key, timeMs, value);
     }
   }
@@ -70,6 +81,7 @@ export class TableHistory {
   #add(key: Uint8Array, untilMs: number, stamped: Uint8Array): void {
     this.#store.replace(entryKey(key, untilMs), { previous: undefined, next: stamped });
     this.#newest.raise(untilMs);
+    this.#added.raise(this.#added.value + 1);
     this.#writeCount++;
   }
 
@@ -79,6 +91,7 @@ export class TableHistory {
     const end = pack(TAGS.entry, Math.floor(Math.max(0, beforeMs) / SEGMENT_MS));
     for (const [key] of scan(this.#store, { start: TAGS.entry, end })) {
       this.#store.write(key, undefined);
+      this.#removed.raise(this.#removed.value + 1);
       this.#completeFrom.raise(parseTimeKey(key)?.timeMs ?? 0);
       if (--count === 0) return;
     }

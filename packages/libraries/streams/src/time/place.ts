@@ -9,7 +9,7 @@ const PARTITIONS_PER_RANK = 2 ** 24;
 
 /** Where a record stands in the order of all input. What a task makes of a record keeps its place. */
 export interface Place {
-  /** The largest time of the records in its source partition, up to it. */
+  /** The largest time of the records in its source partition, up to it; less the grace if that is read ahead. */
   readonly timeMs: number;
   /** Names that partition, and decides between equal times. */
   readonly lane: number;

@@ -1,7 +1,8 @@
 import { present } from '@moldau/base';
 import { TopologyError } from '../topology-error.ts';
 import { describeSteps, outlineOf } from './describe.ts';
-import type { Graph, Step } from './graph.ts';
+import type { Graph } from './graph.ts';
+import { connectedSteps } from './lineage.ts';
 import { checkDeclaredPartitions } from './partition-counts.ts';
 import { createTask } from './step-task.ts';
 import { planTime } from './time-plan.ts';
@@ -40,18 +41,6 @@ export function buildTopology(graph: Graph, cacheBytesMax: number): Topology {
   checkDeclaredPartitions(topology);
   graph.seal();
   return topology;
-}
-
-/** Groups the steps that pass records to one another or share a store. */
-function connectedSteps(steps: readonly Step[]): Step[][] {
-  let groups: Step[][] = [];
-  for (const step of steps) {
-    const isLinked = (other: Step): boolean =>
-      step.inputs.includes(other) || (other.stores ?? []).some((store) => step.stores?.includes(store));
-    const linked = groups.filter((group) => group.some(isLinked));
-    groups = [...groups.filter((group) => !linked.includes(group)), [...linked.flat(), step]];
-  }
-  return groups;
 }
 
 function writersFirst(subtopologies: readonly Subtopology[]): Subtopology[] {

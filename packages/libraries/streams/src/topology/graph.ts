@@ -30,6 +30,10 @@ export interface Step {
   readonly time?: FlowTime | undefined;
   /** The time of the table whose rows a stream is joined with. */
   readonly tableTime?: FlowTime | undefined;
+  /** Whether it joins its first input with the rows that its second one had at each record's time. */
+  readonly readsHistory?: boolean;
+  /** The grace of its windows. */
+  readonly graceMs?: number | undefined;
   /** The declaration of a sink that is not internal. */
   readonly output?: DeclaredTopic | undefined;
   readonly source?: {

@@ -1,5 +1,6 @@
 import type { TopicRef } from '../task/topic-ref.ts';
 import type { Step } from './graph.ts';
+import { sourcesAhead } from './lineage.ts';
 
 /** The topics of a subtopology. */
 interface Ends {
@@ -34,6 +35,10 @@ export interface TimePlan {
   readonly sorted: ReadonlyMap<string, SortedTopic>;
   /** All sources, in the order that their records have at equal times: those of joined tables first. */
   readonly ranks: readonly string[];
+  /** The sources of the tables that a stream joins. */
+  readonly joined: ReadonlySet<string>;
+  /** Those of them that are read ahead of the other sources by the default grace. */
+  readonly ahead: ReadonlySet<string>;
 }
 
 /** Finds the topics that lead to the steps which need time. */
@@ -84,6 +89,8 @@ export function planTime(steps: readonly Step[], subtopologies: readonly Ends[])
     pools,
     sorted: new Map(sorted),
     ranks,
+    joined: new Set(namesOf(tables)),
+    ahead: sourcesAhead(steps),
   };
 }
 

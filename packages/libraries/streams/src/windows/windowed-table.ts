@@ -87,7 +87,7 @@ export function windowedTable<K, V, A>(
   const lookups = perTask((): { find: (key: Windowed<K>) => Stamped<A | null> } => ({ find: () => ABSENT }));
   let isClosing = isCarried(flow.time);
   const timeOf = perTask((task) => new StepTime(task, name, flow.time, shape.grace));
-  const step = { kind, stores: [spec], time: isClosing ? flow.time : undefined };
+  const step = { kind, stores: [spec], time: isClosing ? flow.time : undefined, graceMs: shape.grace.graceMs };
   const table = extend<K, V, Windowed<K>, A | null>(flow, step, (next, task) => {
     const streamTime = timeOf(task);
     if (isClosing) task.onAdvance(() => streamTime.follow());

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { type Builder, streams } from '../../src/index.ts';
+import { type Builder, streams, tumbling } from '../../src/index.ts';
 import { driverOf, events, holds, LEFT, OUT, output, pair, play, RIGHT } from './scenario.ts';
 
 const ONE = { partitions: 1 };
@@ -36,23 +36,23 @@ describe('a stream joins a table as of its own time', () => {
       'k=ax@15 k=b_@5',
     ],
     [
-      'a count',
+      'a count, which has only its current row',
       (it) => {
         const counts = it.stream(RIGHT).groupByKey().count();
         it.stream(LEFT).leftJoinTable(counts.mapValues(String), pair).to(OUT);
       },
-      'k=a1@15 k=b_@5',
+      'k=a2@15 k=b2@5',
     ],
     [
-      'a join of tables',
+      'a join of tables, which has only its current row',
       (it) => {
         const table = it.table(RIGHT);
         const both = table.join(table.toStream().toTable({ store: 'copy' }), pair);
         it.stream(LEFT).leftJoinTable(both, pair).to(OUT);
       },
-      'k=aXX@15 k=b_@5',
+      'k=aYY@15 k=bYY@5',
     ],
-  ])('also %s', (_name, define, expected) => {
+  ])('%s', (_name, define, expected) => {
     using driver = driverOf(define);
     play(driver, '>k=X@10 >k=Y@20 k=a@15 k=b@5');
     expect(output(driver)).toBe(expected);
@@ -81,6 +81,49 @@ describe('a stream joins a table as of its own time', () => {
     expect(driver.dropped.late).toBe(0);
     play(driver, '>k=Y@20 k=b@31');
     expect([output(driver), driver.dropped.late]).toEqual(['k=aX@30 k=bY@31', 1]);
+  });
+
+  test.each(['itself', 'a copy'])('a record that is out of order meets its own count: %s', (through) => {
+    using driver = driverOf((it) => {
+      const events = it.stream(LEFT);
+      const counts = events.groupByKey().count();
+      const table = through === 'itself' ? counts : counts.toStream().toTable();
+      events.joinTable(table, (value, count) => `${value}${count}`).to(OUT);
+    });
+    play(driver, 'k=a@1020 k=b@1000 k=c@3000000 k=d@3020 k=e@3000');
+    expect(output(driver)).toBe('k=a1@1020 k=b2@1000 k=c3@3000000 k=d4@3020 k=e5@3000');
+  });
+
+  test.each(['its own', 'that of a later window'])('the history lasts for the grace: %s', (whose) => {
+    using driver = driverOf((it) => {
+      const joined = it.stream(LEFT).leftJoinTable(it.table(RIGHT), pair, whose === 'its own' ? { grace: '1h' } : {});
+      joined.to(OUT);
+      const counted = joined.groupByKey();
+      if (whose !== 'its own') counted.windowedBy(tumbling('1m', { grace: '1h' })).count();
+    }, ONE);
+    play(driver, '>k=X@10 >k=Y@20 k=a@25000 k=b@50000 k=d@75000 k=e@100000 k=f@125000');
+    output(driver);
+    driver.restart();
+    play(driver, 'k=g@15');
+    expect([output(driver), driver.dropped.late]).toEqual(['k=gX@15', 0]);
+  });
+
+  test('the history of a busy table does not wait for an idle stream', () => {
+    using driver = driverOf(joining, ONE);
+    play(driver, 'k=a@1');
+    for (let second = 1; second <= 10_500; second++) {
+      driver.pipe(RIGHT, { key: 'k', value: `${second}`, timestamp: 1_000 * second });
+      if (second === 6_000) driver.restart();
+    }
+    driver.restart();
+    play(driver, 'k=b@5000 k=c@10450000');
+    expect([output(driver), driver.dropped.late]).toEqual(['k=a_@1 k=c10450@10450000', 1]);
+  });
+
+  test('an inner join counts a record that is older than the first row of its key', () => {
+    using driver = driverOf((it) => it.stream(LEFT).joinTable(it.table(RIGHT), pair).to(OUT));
+    play(driver, '>k=X@50 k=a@20 j=b@20 k=c@60');
+    expect([output(driver), driver.dropped.late]).toEqual(['k=cX@60', 1]);
   });
 
   test('only a joined table has a history', () => {

@@ -311,9 +311,9 @@ describe('state and offsets', () => {
     await send('words', 'ann', 'Wednesday');
     await until(() => prices.at(-1)?.value).toBe('Wednesday: full');
     expect(metric(later, 'missed_deletions_total')).toBe(0);
-    // Compaction has removed records, and none that the table needs.
+    // Compaction has removed the row that Friday was joined with.
     const { losses } = await planReset(client, present(await describeApplication(client, 'app'), 'the application'));
-    expect(losses.map((each) => each.topic)).not.toContain('discounts');
+    expect(losses.map((each) => each.topic)).toContain('discounts');
   }, 120_000);
 });
 

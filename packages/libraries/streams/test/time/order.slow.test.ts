@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { type Builder, streams, string, topic } from '../../src/index.ts';
+import { type Builder, describeApplication, planReset, streams, string, topic } from '../../src/index.ts';
 import { pair } from '../dsl/scenario.ts';
 import { metric, stage, until, WORDS } from '../runtime/stage.ts';
 
@@ -96,15 +96,15 @@ describe('order behind a repartition', () => {
   test.each([
     ['in the future', Date.now() + 3_000_000],
     ['in the past', BASE_MS + 3_000_000],
-  ])('a record with a clock that is ahead, %s, holds no other up', async (_name, wrongMs) => {
+  ])('records with a clock that is ahead, %s, hold no other up', async (_name, wrongMs) => {
     const on = await prepared();
-    for (let index = 0; index < 12; index++) {
-      const [partition, timestamp] = index === 3 ? [0, wrongMs] : [index % 2, BASE_MS + index];
+    for (let index = 0; index < 20; index++) {
+      const [partition, timestamp] = index === 3 || index === 4 ? [0, wrongMs] : [index % 2, BASE_MS + index];
       on.producer.enqueue(WORDS.name, { value: `${index}`, partition, timestamp });
     }
     await on.producer.flush();
     await on.run(following());
-    await until(on.values).toEqual(chain(12));
+    await until(on.values).toEqual(chain(20));
   });
 
   test('a table that is older than its history joins what it knows, and the join can be removed again', async () => {
@@ -123,10 +123,11 @@ describe('order behind a repartition', () => {
     await first.close();
     for (const atMs of [15, 25])
       await on.producer.send(WORDS.name, { key: 'tea', value: 'a', timestamp: BASE_MS + atMs });
+    await on.producer.send(WORDS.name, { key: 'coffee', value: 'b', timestamp: BASE_MS + 15 });
     const builder = streams();
     builder.stream(WORDS).leftJoinTable(builder.table(PRICES), pair).to(OUT);
     const second = await on.run(builder);
-    await until(on.values).toEqual(['a20']);
+    await until(() => on.values().sort()).toEqual(['a20', 'b_']);
     expect(metric(second, 'dropped_records_total')).toBe(1);
     await second.close();
     await on.run(tableOnly());
@@ -164,5 +165,81 @@ describe('order behind a repartition', () => {
     await commit();
     await second.caughtUp();
     await until(on.values).toEqual(chain(8));
+  });
+});
+
+describe('a stream joins a table on a cluster', () => {
+  test.each([
+    ['is 2 s faster', 2_000],
+    ['has a clock that is 50 s ahead', 50_000],
+    ['has a clock that is an hour ahead', 3_600_000],
+  ])('a backlog gets the right rows if another producer of the table %s', async (_name, aheadMs) => {
+    const on = await prepared();
+    const builder = streams();
+    const prices = builder.table(PRICES, { partitioner: 'custom' });
+    builder.stream(WORDS, { partitioner: 'custom' }).leftJoinTable(prices, pair).to(OUT);
+    for (let index = 0; index < 20; index++) {
+      const record = { key: 'tea', value: `${index}`, partition: 0, timestamp: BASE_MS + 1_000 * index };
+      const other = { ...record, key: 'other', timestamp: record.timestamp + aheadMs };
+      for (const each of [other, other, record]) on.producer.enqueue(PRICES.name, each);
+      on.producer.enqueue(WORDS.name, record);
+    }
+    await on.producer.flush();
+    await on.run(builder);
+    await until(on.values).toEqual(Array.from({ length: 20 }, (_, index) => `${index}${index}`));
+  });
+
+  test('a record from 2099 behind a repartition does not end the history', async () => {
+    const on = await prepared();
+    const builder = streams();
+    builder
+      .stream(WORDS, { timestamp: Number })
+      .repartition()
+      .leftJoinTable(builder.table(PRICES), (_order, price) => `${price}`)
+      .to(OUT);
+    await on.producer.send(PRICES.name, { key: 'tea', value: 'old', timestamp: BASE_MS });
+    const app = await on.run(builder);
+    await app.caughtUp();
+    await on.producer.send(WORDS.name, { key: 'tea', value: `${Date.UTC(2099, 0)}` });
+    await app.caughtUp();
+    await on.producer.send(PRICES.name, { key: 'tea', value: 'new', timestamp: BASE_MS + 200 });
+    await app.caughtUp();
+    await on.producer.send(WORDS.name, { key: 'tea', value: `${BASE_MS + 100}` });
+    await until(on.values).toEqual(['old', 'old']);
+  });
+
+  test('a record whose row is still being joined by a foreign key is a dead letter', async () => {
+    const on = await prepared();
+    const users = topic('users', string(), string());
+    await on.cluster.createTopic(users.name, { partitions: 3 });
+    await on.producer.send(users.name, { key: 'ann', value: 'Ann', timestamp: BASE_MS });
+    await on.producer.send(PRICES.name, { key: 'account', value: 'ann', timestamp: BASE_MS + 1 });
+    await on.producer.send(WORDS.name, { key: 'account', value: 'a', timestamp: BASE_MS + 2 });
+    const builder = streams();
+    const named = builder.table(PRICES).joinForeign(builder.table(users), String, pair, { value: string() });
+    builder.stream(WORDS).joinTable(named, pair).to(OUT);
+    const app = await on.run(builder);
+    await app.caughtUp();
+    await on.producer.send(WORDS.name, { key: 'account', value: 'b', timestamp: BASE_MS + 3 });
+    await until(on.values).toContain('bannAnn');
+    expect(on.results.length + metric(app, 'dropped_records_total')).toBe(2);
+  });
+
+  test('a reset names a compacted table as a loss only if it is joined', async () => {
+    const on = await prepared();
+    const builder = streams();
+    const users = topic('users', string(), string());
+    for (const name of [users.name, 'alone']) {
+      await on.admin.createTopics([{ name, partitions: 3, configs: { 'cleanup.policy': 'compact' } }]);
+      await on.producer.send(name, { key: 'ann', value: 'Ann', timestamp: BASE_MS });
+    }
+    builder.table(topic('alone', string(), string()));
+    await on.producer.send(WORDS.name, { key: 'ann', value: 'a' });
+    builder.stream(WORDS).joinTable(builder.table(users), pair).groupByKey().count();
+    const app = await on.run(builder);
+    await app.caughtUp();
+    await app.close();
+    const { losses } = await planReset(on.client, await describeApplication(on.client, 'app'));
+    expect(losses.map(({ message }) => message)).toEqual([expect.stringContaining('topic users is compacted')]);
   });
 });

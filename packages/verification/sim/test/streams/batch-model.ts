@@ -104,7 +104,9 @@ function stream(plan: StreamPlan, batch: Batch): Event[] {
       const updates = table(plan.step === 'joinTable' ? plan.table : { step: 'table', topic: plan.topic }, batch);
       return stream(plan.of, batch).flatMap((event) => {
         const key = plan.step === 'joinTable' ? event.key : keyOf(event.value, 0);
-        const isKnown = (update: Update): boolean => plan.step === 'joinGlobal' || update.timeMs <= event.timeMs;
+        const isKnown = (update: Update): boolean =>
+          plan.step === 'joinGlobal' ||
+          (plan.table.step === 'fold' ? update.rank <= event.rank : update.timeMs <= event.timeMs);
         const row = updates.findLast((update) => update.key === key && isKnown(update))?.value ?? null;
         return row === null && !plan.isLeft ? [] : { ...event, value: paired(event.value, row) };
       });

@@ -1,0 +1,60 @@
+// Which steps lead to which, also through internal topics, and what follows from that for joins of a stream with a table.
+import type { Step } from './graph.ts';
+
+/**
+ * Whether each row of a table has the time of the one record that it comes from. A computed row has the largest time of
+ * several, which does not say since when it holds.
+ */
+export function hasOwnTimes(steps: readonly Step[], table: Step): boolean {
+  const found = new Set([table]);
+  for (const step of found) for (const other of steps) if (feeds(other, step)) found.add(other);
+  return [...found].every(({ kind, inputs, stores = [] }) =>
+    inputs.length > 1 ? kind === 'merge' : stores.length === 0 || kind === 'materialize' || kind === 'toTable',
+  );
+}
+
+/** Returns the longest grace of the steps after this one; 0 without one. */
+export function graceAfterMs(steps: readonly Step[], first: Step): number {
+  const found = new Set([first]);
+  for (const step of found) for (const other of steps) if (feeds(step, other)) found.add(other);
+  return Math.max(...[...found].map(({ graceMs = 0 }) => graceMs));
+}
+
+/** Returns the sources that meet other records only through the history of a table, so that they cannot come too early. */
+export function sourcesAhead(steps: readonly Step[]): Set<string> {
+  // A processor sees the stream time of all sources of its task.
+  const timed = connectedSteps(steps)
+    .filter((group) => group.some(({ kind }) => kind === 'process'))
+    .flat();
+  const isAhead = (first: Step): boolean => {
+    const found = new Set([first]);
+    let isJoined = false;
+    for (const step of found) {
+      for (const next of steps.filter((other) => feeds(step, other))) {
+        if (next.readsHistory && next.inputs[0] !== step) isJoined = true;
+        else found.add(next);
+      }
+    }
+    return isJoined && [...found].every((step) => step.inputs.length <= 1 && !timed.includes(step));
+  };
+  return new Set(
+    steps.flatMap((step) => (step.source?.topic.isInternal === false && isAhead(step) ? step.source.topic.name : [])),
+  );
+}
+
+/** Groups the steps that pass records to one another or share a store. */
+export function connectedSteps(steps: readonly Step[]): Step[][] {
+  let groups: Step[][] = [];
+  for (const step of steps) {
+    const isLinked = (other: Step): boolean =>
+      step.inputs.includes(other) || (other.stores ?? []).some((store) => step.stores?.includes(store));
+    const linked = groups.filter((group) => group.some(isLinked));
+    groups = [...groups.filter((group) => !linked.includes(group)), [...linked.flat(), step]];
+  }
+  return groups;
+}
+
+function feeds(step: Step, next: Step): boolean {
+  const { sink } = step;
+  return next.inputs.includes(step) || (sink?.isInternal === true && sink.name === next.source?.topic.name);
+}
