@@ -81,7 +81,7 @@ function subscribe<Context extends object>(
   const ignore = (): void => undefined;
   const asyncEnd = (context: Context): void => void finished.push(context);
   const subscriber = { start, end: ignore, error: ignore, asyncStart: ignore, asyncEnd };
-  const channel = tracingChannel<unknown, Context>(`moldau:${name}`);
+  const channel = tracingChannel<Context>(`moldau:${name}`);
   channel.subscribe(subscriber);
   onTestFinished(() => void channel.unsubscribe(subscriber));
   return finished;

@@ -49,7 +49,7 @@ test.for(Object.entries(CASES))(
   async ([name, each], context) => {
     if (installed.missing !== undefined) return context.skip(installed.missing);
     for (let seed = 1; seed <= SEEDS; seed++) {
-      const inputs = inputsOf(each, seed, DRIVEN_RECORDS);
+      const inputs = await inputsOf(each, seed, DRIVEN_RECORDS);
       const builder = streams();
       const steps = new Steps(builder, name);
       each.add(steps);
@@ -116,14 +116,17 @@ describe.skipIf(installed.missing !== undefined)('Kafka Streams, one cluster', (
  */
 async function writeInputs(): Promise<void> {
   await using producer = client.producer({ key: string(), value: string() });
-  const sent = Object.entries(CASES).flatMap(([name, each], seed) =>
+  const sent = Object.entries(CASES).map(async ([name, each], seed) => {
     // From 0 on, time makes no jump. One would be in doubt, and more records would count than in Kafka Streams.
-    inputsOf(each, each.isTimely === undefined ? seed : 2 * seed, CLUSTER_RECORDS)
-      .filter(({ key }) => key !== null)
-      .map(({ side, key, value, timestamp }) =>
-        producer.send(`${name}-${side}`, { key, value, timestamp: timestamp + (side === 'right' ? 1 : 0) }),
-      ),
-  );
+    const inputs = await inputsOf(each, each.isTimely === undefined ? seed : 2 * seed, CLUSTER_RECORDS);
+    await Promise.all(
+      inputs
+        .filter(({ key }) => key !== null)
+        .map(({ side, key, value, timestamp }) =>
+          producer.send(`${name}-${side}`, { key, value, timestamp: timestamp + (side === 'right' ? 1 : 0) }),
+        ),
+    );
+  });
   await Promise.all(sent);
 }
 

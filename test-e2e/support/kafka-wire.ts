@@ -27,7 +27,7 @@ export class KafkaWire {
 
   private constructor(socket: Socket) {
     this.socket = socket;
-    socket.on('data', (bytes) => {
+    socket.on('data', (bytes: Buffer) => {
       this.#splitter.append(bytes);
       for (let frame = this.#splitter.next(); frame !== undefined; frame = this.#splitter.next()) {
         const correlation = responseCorrelationId(frame);

@@ -1,5 +1,5 @@
 import { RetriableError } from '@moldau/connect';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { DatabaseServer } from '../../support/databases.ts';
 import { until } from '../../support/until.ts';
@@ -48,7 +48,8 @@ export function migrationCases(server: () => DatabaseServer, seeds: number): voi
       const read = (): Promise<unknown> =>
         task.readFor(5).catch((error) => expect(error).toBeInstanceOf(RetriableError));
       await task.until('the task has an offset', () => task.offsets.length > 0);
-      for (const [step, { kind, isAtomic, pauseMs, restarts }] of fc.sample(STEP, { seed, numRuns: 15 }).entries()) {
+      const steps = await fc.sample(STEP, { seed, numRuns: 15 });
+      for (const [step, { kind, isAtomic, pauseMs, restarts }] of steps.entries()) {
         const statements = [...(migrationsOf(step)[kind] ?? []), `UPDATE t SET v = v + 1 WHERE id % 10 = ${step % 10}`];
         let isDone = false;
         const pause = `SELECT pg_sleep(${pauseMs / 1000})`;

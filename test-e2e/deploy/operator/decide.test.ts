@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { decide } from '../../../deploy/chart/operator/decide.mts';
 import { NO_NOTES } from '../../../deploy/chart/operator/view.mts';
@@ -79,7 +79,7 @@ test.each<Case>([
   ['brokers run on without a quorum', { ...SILENT, ...controllers('unready'), ...brokers('old unready') }, 'Waiting'],
 ])('operator rollout: %s', expectNext);
 
-test('operator rollout: a ready pod stops only after may-stop, and while no other of its role is on its way', () => {
+test('operator rollout: a ready pod stops only after may-stop, and while no other of its role is on its way', async () => {
   const pod = fc.constantFrom<PodText>(
     'ready',
     'old ready',
@@ -90,7 +90,7 @@ test('operator rollout: a ready pod stops only after may-stop, and while no othe
     'old terminating',
   );
   const pods = fc.array(pod, { minLength: 3, maxLength: 4 });
-  fc.assert(
+  await fc.assert(
     fc.property(pods, fc.boolean(), (texts, isSilent) => {
       const { step } = decide(viewOf({ ...brokers(...texts), ...(isSilent ? SILENT : {}) })).outcome;
       const mayGoOn =

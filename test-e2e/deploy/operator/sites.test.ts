@@ -1,5 +1,5 @@
 /** The operator of the site east, between west and north. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { decide } from '../../../deploy/chart/operator/decide.mts';
 import type { ClusterView, Declared } from '../../../deploy/chart/operator/view.mts';
@@ -88,7 +88,7 @@ test('operator of a site: it allows no eviction while another site lacks a copy 
   });
 });
 
-test('operator of a site: it changes no node of another site, even if its list claims their ids', () => {
+test('operator of a site: it changes no node of another site, even if its list claims their ids', async () => {
   const cases = fc.record({
     firstId: fc.constantFrom(0, 1, 100, 200, 300),
     count: fc.nat(2),
@@ -96,7 +96,7 @@ test('operator of a site: it changes no node of another site, even if its list c
     cordoned: fc.boolean(),
     replicas: fc.subarray([0, 1, 300]),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(cases, ({ firstId, count, replicas, ...state }) => {
       const declared = { site: { ...EAST, firstId, firstIds: { east: firstId } }, confirmScaleIn: count };
       const others = BROKERS.filter(({ rack }) => rack !== 'east').map((each) => ({ ...each, ...state }));

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { type Case, GRACE_MS, type Side } from './cases.ts';
 
 /** A record for one of the two input topics of a case. A value such as `c 17` has a letter and an amount. */
@@ -27,15 +27,14 @@ const STEP = fc.record({
 });
 
 /** Returns records with disorder, tombstones and missing keys. With an even seed, time begins at 0. */
-export function inputsOf({ isJoin, isTimely, isInOrder }: Case, seed: number, count: number): Input[] {
+export async function inputsOf({ isJoin, isTimely, isInOrder }: Case, seed: number, count: number): Promise<Input[]> {
   let nowMs = seed % 2 === 0 ? 0 : Date.UTC(2024, 0);
-  const inputs = fc
-    .sample(STEP, { seed, numRuns: count, unbiased: true })
-    .map(({ advanceTicks, delayTicks, ...record }) => {
-      nowMs += advanceTicks * TICK_MS;
-      const delayMs = isTimely ? (delayTicks * TICK_MS) % GRACE_MS : delayTicks * TICK_MS;
-      return { ...record, timestamp: isInOrder ? nowMs : Math.max(0, nowMs - delayMs) };
-    });
+  const steps = await fc.sample(fc.noBias(STEP), { seed, numRuns: count });
+  const inputs = steps.map(({ advanceTicks, delayTicks, ...record }) => {
+    nowMs += advanceTicks * TICK_MS;
+    const delayMs = isTimely ? (delayTicks * TICK_MS) % GRACE_MS : delayTicks * TICK_MS;
+    return { ...record, timestamp: isInOrder ? nowMs : Math.max(0, nowMs - delayMs) };
+  });
   // These close the windows in each partition.
   const last = KEYS.map((key): Input => ({ side: 'left', key, value: 'a 1', timestamp: nowMs + 1_000 }));
   return [...inputs.filter(({ side }) => side === 'left' || isJoin), ...last];

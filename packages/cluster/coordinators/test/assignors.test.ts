@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { assignmentSize, inAssignment } from '../src/groups/modern/assignment.ts';
 import {
@@ -35,8 +35,8 @@ const subscriptions = fc.array(fc.subarray(['a', 'b', 'c', 'd']), { maxLength: 7
 
 test.each(ASSIGNORS)(
   'assignor %s: each partition has one subscribed owner, and a repetition changes nothing',
-  (_, assignor) => {
-    fc.assert(
+  async (_, assignor) => {
+    await fc.assert(
       fc.property(topics, subscriptions, subscriptions, (counts, before, after) => {
         const partitions = new Map(Object.entries(counts));
         const subscribe = (
@@ -65,8 +65,8 @@ test.each(ASSIGNORS)(
   },
 );
 
-test('assignor uniform: members with the same subscription have equally many partitions, give or take one', () => {
-  fc.assert(
+test('assignor uniform: members with the same subscription have equally many partitions, give or take one', async () => {
+  await fc.assert(
     fc.property(
       fc.integer({ min: 1, max: 40 }),
       fc.array(fc.nat(30), { minLength: 1, maxLength: 6 }),
@@ -80,8 +80,8 @@ test('assignor uniform: members with the same subscription have equally many par
   );
 });
 
-test.each(ASSIGNORS)('assignor %s: a new member gets its share, and nothing else moves', (_, assignor) => {
-  fc.assert(
+test.each(ASSIGNORS)('assignor %s: a new member gets its share, and nothing else moves', async (_, assignor) => {
+  await fc.assert(
     fc.property(fc.integer({ min: 1, max: 30 }), fc.integer({ min: 0, max: 100 }), (count, size) => {
       const names = ['t'];
       const partitions = new Map([['t', size]]);
@@ -117,8 +117,8 @@ test('assignor range: one member has the same partitions of topics with equal nu
   }
 });
 
-test('assignor simple: all partitions are read, and no member of a share group is idle', () => {
-  fc.assert(
+test('assignor simple: all partitions are read, and no member of a share group is idle', async () => {
+  await fc.assert(
     fc.property(fc.integer({ min: 1, max: 20 }), fc.integer({ min: 1, max: 20 }), (count, size) => {
       const assignments = simpleAssignor(newMembers(count, ['t']), new Map([['t', size]]));
       expect(new Set(assignments.flatMap((each) => [...(each.get('t') ?? [])])).size).toBe(size);

@@ -1,5 +1,5 @@
 import { present, utf8Decode } from '@moldau/base';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { JoinResponse } from '../src/groups/group-types.ts';
 import { GroupDriver } from './support/group-driver.ts';
@@ -187,8 +187,8 @@ function assignment({ leader, memberId, members }: JoinResponse): Record<string,
   );
 }
 
-test('group property: each partition has one owner per generation, generations increase, every request is answered', () => {
-  fc.assert(
+test('group property: each partition has one owner per generation, generations increase, every request is answered', async () => {
+  await fc.assert(
     fc.property(fc.array(step, { minLength: 5, maxLength: 80 }), (steps) => {
       const model = new Model();
       for (const each of steps) model.take(each);

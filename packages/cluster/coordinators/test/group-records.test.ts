@@ -1,5 +1,5 @@
 import { ByteWriter, MalformedBytesError, utf8Encode, uuidFromBytes } from '@moldau/base';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { GroupOffsets } from '../src/groups/group-offsets.ts';
 import { toAssignment } from '../src/groups/modern/modern-records.ts';
@@ -77,8 +77,8 @@ const record = fc.oneof(
   fc.record({ kind: fc.constant('offset'), group: text, topic: text, partition: fc.nat(), value: fc.option(entry) }),
 ) as fc.Arbitrary<GroupRecord>;
 
-test('group records: a record is decoded as it was encoded', () => {
-  fc.assert(
+test('group records: a record is decoded as it was encoded', async () => {
+  await fc.assert(
     fc.property(record, (each) => {
       const { key, value } = encodeGroupRecord(each);
       expect(decodeGroupRecord(key, value)).toEqual(each);

@@ -1,5 +1,5 @@
 import { assert, present } from '@moldau/base';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { type Assignment, NO_PARTITIONS } from '../src/groups/modern/assignment.ts';
 import { type DriverResponse, ModernDriver } from './support/modern-driver.ts';
@@ -209,8 +209,8 @@ function run(steps: readonly Step[]): void {
 
 const steps = fc.array(step, { minLength: 5, maxLength: 120 });
 
-test('group property: a partition has at most one owner, epochs never go back, and everything is assigned in the end', () => {
-  fc.assert(
+test('group property: a partition has at most one owner, epochs never go back, and everything is assigned in the end', async () => {
+  await fc.assert(
     fc.property(steps, (each) => run(each)),
     { numRuns: 1000 },
   );

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { namePattern, PatternError } from '../src/runtime/name-pattern.ts';
 
@@ -45,9 +45,9 @@ describe('name pattern', () => {
     ),
   }));
 
-  test('agrees with the engine of JavaScript', () => {
+  test('agrees with the engine of JavaScript', async () => {
     const names = fc.array(fc.string({ unit: fc.constantFrom('a', 'b', 'c'), maxLength: 7 }), { maxLength: 5 });
-    fc.assert(
+    await fc.assert(
       fc.property(pattern, names, (text, each) => {
         const [matches, expected] = [namePattern(text), new RegExp(`^(?:${text})$`)];
         for (const name of each) expect(matches(name)).toBe(expected.test(name));

@@ -1,5 +1,5 @@
 import { present } from '@moldau/base';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import {
   addPartitions,
@@ -233,12 +233,12 @@ function run(steps: readonly Step[]): Model {
 describe('transactions with lost responses, late requests, restarts and failovers', () => {
   const steps = fc.array(step, { minLength: 100, maxLength: 300 });
 
-  test('each transaction has the outcome that its producer was told', () => {
+  test('each transaction has the outcome that its producer was told', async () => {
     let commits = 0;
     const property = fc.property(steps, (each) => {
       commits += run(each).commits;
     });
-    fc.assert(property, { numRuns: 1000 });
+    await fc.assert(property, { numRuns: 1000 });
     expect(commits).toBeGreaterThan(1000);
   });
 });

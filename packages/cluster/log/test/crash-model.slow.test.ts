@@ -1,5 +1,5 @@
 import { recordBatches } from '@moldau/records';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { type LogConfig, type LogDirectory, NO_PRODUCERS, type PartitionLog } from '../src/index.ts';
 import { hosted } from '../src/partition/replica-log.ts';
@@ -286,7 +286,7 @@ const historyArbitrary = fc.tuple(fc.nat(), fc.array(stepArbitrary, { minLength:
 describe('data directory with random crashes', () => {
   test('loses nothing flushed and restores nothing truncated', async () => {
     let sharedStarts = 0;
-    const property = fc.asyncProperty(historyArbitrary, async ([seed, steps]) => {
+    const property = fc.property(historyArbitrary, async ([seed, steps]) => {
       const run = new Run(seed);
       await run.perform(steps);
       sharedStarts += run.sharedStarts;
@@ -297,7 +297,7 @@ describe('data directory with random crashes', () => {
 
   test('does the same with direct I/O', async () => {
     let segmentWrites = 0;
-    const property = fc.asyncProperty(historyArbitrary, fc.constantFrom(64, 512), async ([seed, steps], blockBytes) => {
+    const property = fc.property(historyArbitrary, fc.constantFrom(64, 512), async ([seed, steps], blockBytes) => {
       const run = new Run(seed, blockBytes);
       await run.perform(steps);
       if (!run.world.hasSharedFile) segmentWrites += run.world.disk.directWriteCount;

@@ -1,5 +1,5 @@
 import { batchEndOffset, recordBatches, splitBatches } from '@moldau/records';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import {
   DirectoryRejectedError,
@@ -396,7 +396,7 @@ describe('a damaged segment', () => {
 });
 
 test('one flipped bit anywhere after a clean stop: every record is read unchanged, or its loss is reported', async () => {
-  const property = fc.asyncProperty(fc.nat({ max: 50 }), fc.nat(), fc.nat(), async (seed, victim, bit) => {
+  const property = fc.property(fc.nat({ max: 50 }), fc.nat(), fc.nat(), async (seed, victim, bit) => {
     const world = new LogWorld(seed);
     const directory = await filled(world, 40, true);
     await world.settle(directory.close({ clean: true }));
@@ -435,7 +435,7 @@ test('one flipped bit anywhere after a clean stop: every record is read unchange
 test('one failed disk operation: the directory is offline or unharmed, and no flushed record is lost', async () => {
   const operations = fc.constantFrom('write' as const, 'sync' as const, 'syncDirectory' as const, 'rename' as const);
   let offline = 0;
-  const property = fc.asyncProperty(
+  const property = fc.property(
     fc.nat({ max: 1_000 }),
     operations,
     fc.nat({ max: 300 }),

@@ -1,5 +1,5 @@
 import { present, pureChecksum } from '@moldau/base';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { BlockWriter } from '../src/block-writer.ts';
 import { durableSizesOf } from '../src/dump/durable-size.ts';
@@ -63,7 +63,7 @@ test('direct I/O: a file has all appends and then zeros', async () => {
     minLength: 1,
     maxLength: 3,
   });
-  const property = fc.asyncProperty(fc.array(fc.tuple(parts, fc.nat(4))), fc.nat(900), async (appends, bytesMax) => {
+  const property = fc.property(fc.array(fc.tuple(parts, fc.nat(4))), fc.nat(900), async (appends, bytesMax) => {
     const world = new LogWorld(bytesMax);
     world.disk.directIoBlockBytes = 16;
     const file = await world.settle(world.ports().disk.open('/file', { lane: 'journal', mode: 'create' }));

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { type Disk, DiskError, pureChecksum, type Random, utf8Encode } from '@moldau/base';
 import { Scheduler, SimDisk, SimProcess, SimRandom } from '@moldau/sim-host';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { type Frame, FrameLog, type FrameLogOpening, type FrameLogOptions } from '../src/index.ts';
 
@@ -407,7 +407,7 @@ test('frame log: after any crash, all flushed frames are there in order and with
     fc.record({ kind: fc.constant('pass' as const), durationMs: fc.double({ min: 0, max: 2, noNaN: true }) }),
     fc.record({ kind: fc.constant('crash' as const), power: fc.boolean() }),
   );
-  const property = fc.asyncProperty(fc.nat(), fc.array(stepArbitrary, { maxLength: 60 }), async (seed, steps) => {
+  const property = fc.property(fc.nat(), fc.array(stepArbitrary, { maxLength: 60 }), async (seed, steps) => {
     const world = new FrameWorld(seed);
     let { log } = await world.openSound({ fileBytesMax: 500 });
     let model: Uint8Array[] = [];

@@ -1,5 +1,5 @@
 import { type Checksum, pureChecksum } from '@moldau/base';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { encodeFileHeader, encodeFrameHeader, FILE_HEADER_BYTES, FRAME_HEADER_BYTES } from '../src/journal/frame.ts';
 import { scanFile } from '../src/journal/frame-scan.ts';
@@ -52,7 +52,7 @@ function payloadOfStarts(bytes: number): Uint8Array {
   return payload;
 }
 
-test('frame scan: the durable end after invalid bytes matches the reference implementation', () => {
+test('frame scan: the durable end after invalid bytes matches the reference implementation', async () => {
   const noise = fc.oneof(
     fc.uint8Array({ maxLength: 80 }),
     // Most random bytes do not look like the start of a frame.
@@ -63,7 +63,7 @@ test('frame scan: the durable end after invalid bytes matches the reference impl
   const whole = frame.map((written) => frameBytes(written, 1));
   const torn = fc.tuple(whole, fc.nat(40)).map(([bytes, cut]) => bytes.subarray(0, Math.max(0, bytes.length - cut)));
   // The first part does not belong to the chain, so the scan searches everything.
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(fc.oneof(whole, torn, noise), { maxLength: 6 }), (parts) => {
       const file = fileOf(parts);
       const scan = scanFile(file, FIRST, pureChecksum);
@@ -84,9 +84,9 @@ test('frame scan: a torn tail full of bytes that look like frames is read less t
   expect(counting.bytes).toBeLessThan(2 * file.length);
 });
 
-test('range checksums: each one equals the checksum of its bytes', () => {
+test('range checksums: each one equals the checksum of its bytes', async () => {
   const bytes = fc.uint8Array({ maxLength: 400 });
-  fc.assert(
+  await fc.assert(
     fc.property(bytes, fc.nat(400), fc.nat(400), fc.nat(0xffff_ffff), (all, one, other, previous) => {
       const [start, end] = [Math.min(one, other, all.length), Math.min(Math.max(one, other), all.length)];
       const found = new RangeChecksums(all, pureChecksum).crc32c(start, end, previous);

@@ -1,6 +1,6 @@
 import { pureChecksum } from '@moldau/base';
 import { assignBatch, parseBatchHeader, recordBatches } from '@moldau/records';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { EpochHistory } from '../src/epoch-history.ts';
 import {
@@ -470,12 +470,12 @@ test('flush: a record that was reported as flushed survives a loss of power', as
   }
 });
 
-test('epoch history: matches the epochs of the records', () => {
+test('epoch history: matches the epochs of the records', async () => {
   const batches = fc.array(fc.tuple(fc.nat({ max: 2 }), fc.integer({ min: 1, max: 4 })), {
     minLength: 1,
     maxLength: 20,
   });
-  fc.assert(
+  await fc.assert(
     fc.property(batches, fc.nat({ max: 60 }), fc.nat({ max: 45 }), (steps, cut, asked) => {
       const history = new EpochHistory();
       let epochs: number[] = [];

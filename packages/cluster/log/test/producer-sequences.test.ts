@@ -1,5 +1,5 @@
 import { type BatchHeader, parseBatchHeader, SEQUENCE_MODULUS, sequenceAfter } from '@moldau/records';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { ProducerState } from '../src/partition/producer-state.ts';
 import { batchOf } from './log-world.ts';
@@ -50,7 +50,7 @@ describe('sequences of a producer', () => {
     for (let batch = 0; batch < 6; batch++) line.append(2 ** 30);
   });
 
-  test('around the wrap a retry is a duplicate and a gap is rejected, also after a restore', () => {
+  test('around the wrap a retry is a duplicate and a gap is rejected, also after a restore', async () => {
     const step = fc.record({ count: fc.integer({ min: 1, max: 9 }), restores: fc.boolean() });
     const steps = fc.array(step, { minLength: 12, maxLength: 20 });
     const property = fc.property(fc.integer({ min: 1, max: 12 }), steps, (left, drawn) => {
@@ -65,7 +65,7 @@ describe('sequences of a producer', () => {
         expect(line.verdict(line.header(afterGap, 100))).toBe('OUT_OF_ORDER_SEQUENCE_NUMBER');
       }
     });
-    fc.assert(property, { numRuns: 50 });
+    await fc.assert(property, { numRuns: 50 });
   });
 
   test('a batch is a duplicate only if an appended batch had its first and its last sequence', () => {

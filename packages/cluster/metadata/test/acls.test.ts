@@ -1,5 +1,5 @@
 import type { Acl, AclFilter, MetadataRecord } from '@moldau/proto';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import {
   type AccessQuestion,
@@ -60,8 +60,8 @@ const history = fc.uniqueArray(anyAcl, { selector: aclKey, maxLength: 60, size: 
   };
 });
 
-test('ACLs: the index decides as a walk through all of them does', () => {
-  fc.assert(
+test('ACLs: the index decides as a walk through all of them does', async () => {
+  await fc.assert(
     fc.property(history, fc.array(anyAcl, { minLength: 30, maxLength: 30 }), ({ kept, image }, questions) => {
       for (const question of questions) {
         const found = decidingAcl(image.acls, question);
@@ -78,8 +78,8 @@ test('ACLs: the index decides as a walk through all of them does', () => {
   );
 });
 
-test('ACLs: filters select the same with and without the index', () => {
-  fc.assert(
+test('ACLs: filters select the same with and without the index', async () => {
+  await fc.assert(
     fc.property(history, anyAcl, ({ kept, image }, { resourceType, resourceName, principal: named }) => {
       for (const patternType of ['any', 'match', 'literal', 'prefixed'] as const) {
         for (const principal of [named, undefined]) {
@@ -109,7 +109,7 @@ test('ACLs: filters select the same with and without the index', () => {
 
 test('ACLs: snapshot, store and diff agree with the records, and older images stay', async () => {
   await fc.assert(
-    fc.asyncProperty(history, async ({ all, kept, removed, before, image, delta }) => {
+    fc.property(history, async ({ all, kept, removed, before, image, delta }) => {
       const memory = new MemoryStore();
       const store = new MetadataStore(memory);
       await store.replace(before);

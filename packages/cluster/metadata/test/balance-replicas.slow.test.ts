@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { balanceReplicas, type PlacementBroker, placeReplicas } from '../src/index.ts';
 import { seededRandom } from './fixtures.ts';
@@ -87,7 +87,7 @@ function rackCount(brokers: readonly PlacementBroker[], ids: Ids): number {
 }
 
 describe('balance', () => {
-  test('without racks the brokers differ by at most one replica, with the fewest copies of any plan', () => {
+  test('without racks the brokers differ by at most one replica, with the fewest copies of any plan', async () => {
     const property = fc.property(FLAT, (cluster) => {
       const { brokers, topics } = cluster;
       const after = balanced(cluster);
@@ -97,10 +97,10 @@ describe('balance', () => {
       const [share, rest] = [Math.floor(sum(old) / old.length), sum(old) % old.length];
       expect(copies(topics, after)).toBe(sum(old.map((count, at) => Math.max(0, count - share - (at < rest ? 1 : 0)))));
     });
-    fc.assert(property, RUNS);
+    await fc.assert(property, RUNS);
   });
 
-  test('each partition keeps its number of replicas and gets as many racks as it can, and a rack is even', () => {
+  test('each partition keeps its number of replicas and gets as many racks as it can, and a rack is even', async () => {
     const property = fc.property(RACKED, (cluster) => {
       const { brokers, topics } = cluster;
       const after = balanced(cluster);
@@ -110,10 +110,10 @@ describe('balance', () => {
       );
       for (const members of racks.values()) expect(gap(counts(members, after.flat(2)))).toBeLessThanOrEqual(1);
     });
-    fc.assert(property, RUNS);
+    await fc.assert(property, RUNS);
   });
 
-  test('no single move that keeps the racks would make two brokers more even', () => {
+  test('no single move that keeps the racks would make two brokers more even', async () => {
     const property = fc.property(RACKED, (cluster) => {
       const { brokers } = cluster;
       const after = balanced(cluster).flat();
@@ -130,10 +130,10 @@ describe('balance', () => {
       );
       expect(missed).toEqual([]);
     });
-    fc.assert(property, RUNS);
+    await fc.assert(property, RUNS);
   });
 
-  test('no order of the replicas has more even leaders', () => {
+  test('no order of the replicas has more even leaders', async () => {
     const ids = fc.uniqueArray(fc.nat(4), { minLength: 1, maxLength: 2 });
     const brokers = [0, 1, 2, 3, 4].map((brokerId) => ({ brokerId, rack: '', host: '' }));
     const squares = (leaders: Ids): number => sum(counts(brokers, leaders).map((count) => count ** 2));
@@ -144,10 +144,10 @@ describe('balance', () => {
         .reduce<Ids[]>((all, each) => all.flatMap((some) => each.map((id) => [...some, id])), [[]]);
       expect(squares(leadersOf(after))).toBe(Math.min(...orders.map(squares)));
     });
-    fc.assert(property, RUNS);
+    await fc.assert(property, RUNS);
   });
 
-  test('a few partitions at a time converge, and no step lessens the racks of a partition', () => {
+  test('a few partitions at a time converge, and no step lessens the racks of a partition', async () => {
     const property = fc.property(
       fc.oneof(FLAT, RACKED, HOSTED),
       fc.integer({ min: 1, max: 5 }),
@@ -169,26 +169,26 @@ describe('balance', () => {
         expect(balanced({ brokers, topics })).toEqual(topics);
       },
     );
-    fc.assert(property, { ...RUNS, numRuns: 150 });
+    await fc.assert(property, { ...RUNS, numRuns: 150 });
   });
 
-  test('a balanced cluster stays as it is, wherever the search starts', () => {
+  test('a balanced cluster stays as it is, wherever the search starts', async () => {
     const property = fc.property(fc.oneof(FLAT, RACKED, HOSTED), fc.nat(), (cluster, start) => {
       const topics = balanced(cluster);
       expect(balanced({ ...cluster, topics }, { start })).toEqual(topics);
     });
-    fc.assert(property, RUNS);
+    await fc.assert(property, RUNS);
   });
 
-  test('a broker that is no target neither gives nor takes', () => {
+  test('a broker that is no target neither gives nor takes', async () => {
     const property = fc.property(fc.oneof(FLAT, RACKED), fc.nat(2), (cluster, cordoned) => {
       const onIt = (topics: Topics): boolean[] => topics.flat().map((ids) => ids.includes(cordoned));
       expect(onIt(balanced(cluster, { cordoned }))).toEqual(onIt(cluster.topics));
     });
-    fc.assert(property, RUNS);
+    await fc.assert(property, RUNS);
   });
 
-  test('brokers that join racks get their share with at most a tenth more copies than needed', () => {
+  test('brokers that join racks get their share with at most a tenth more copies than needed', async () => {
     const sizes = fc.record({
       racks: fc.integer({ min: 1, max: 5 }),
       old: fc.integer({ min: 5, max: 9 }),
@@ -201,7 +201,7 @@ describe('balance', () => {
       expect(copies(cluster.topics, after)).toBeLessThanOrEqual(copiesMin(cluster, after) * 1.1);
       expect(gap(counts(cluster.brokers, leadersOf(after)))).toBeLessThanOrEqual(1);
     });
-    fc.assert(property, { ...RUNS, numRuns: 100 });
+    await fc.assert(property, { ...RUNS, numRuns: 100 });
   });
 
   test('a new broker gets a share of each topic', () => {

@@ -1,5 +1,5 @@
 import type { LogDirectory } from '@moldau/proto';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import {
   changePartition,
@@ -236,13 +236,13 @@ function changed(
   return apply(image, { record: { kind: 'partitionChange', value: change } }).topics.get('T')?.partitions[0] ?? before;
 }
 
-test('change partition: any history keeps the invariants, and clean elections choose replicas with all committed records', () => {
+test('change partition: any history keeps the invariants, and clean elections choose replicas with all committed records', async () => {
   const event = fc.record({
     kind: fc.constantFrom('fence', 'unfence', 'alter', 'damage', 'preferred', 'unclean'),
     broker: fc.integer({ min: 1, max: 4 }),
     subset: fc.nat(15),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.integer({ min: 1, max: 4 }),
       fc.integer({ min: 1, max: 4 }),

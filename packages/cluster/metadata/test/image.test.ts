@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import {
   applyBatch,
@@ -272,7 +272,7 @@ function play(
 
 test('metadata: snapshot, diff and store agree with applying every record', async () => {
   await fc.assert(
-    fc.asyncProperty(histories, histories, async (first, second) => {
+    fc.property(histories, histories, async (first, second) => {
       const store = new MemoryStore();
       const saved = new MetadataStore(store);
       const early = play(EMPTY_IMAGE, first);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { type MoveRequest, moveReplicas, type PlacementBroker, placeReplicas } from '../src/index.ts';
 import { seededRandom } from './fixtures.ts';
@@ -107,8 +107,8 @@ describe('rebalanced topic', () => {
     expect(Math.max(...led) - Math.min(...led)).toBeLessThanOrEqual(1);
   });
 
-  test('a balanced topic does not change', () => {
-    fc.assert(
+  test('a balanced topic does not change', async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 1, max: 3 }), fc.integer({ min: 1, max: 20 }), fc.nat(), (factor, count, seed) => {
         const placement = { brokers: FOUR, partitionCount: count, replicationFactor: factor, existing: [] };
         const partitions = placeReplicas(placement, seededRandom(seed));
@@ -131,11 +131,11 @@ describe('rebalanced topic', () => {
     for (const ids of after) expect(ids?.filter((id) => id <= 2)).toHaveLength(1);
   });
 
-  test('rebalancing always ends, with each replica on its own broker', () => {
+  test('rebalancing always ends, with each replica on its own broker', async () => {
     const ids = fc.uniqueArray(fc.integer({ min: 1, max: 7 }), { minLength: 1, maxLength: 4 });
     const racks = fc.array(fc.constantFrom('', 'a', 'b'), { minLength: 6, maxLength: 6 });
     const leaving = fc.uniqueArray(fc.integer({ min: 1, max: 2 }));
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(ids, { minLength: 1, maxLength: 15 }), racks, leaving, (partitions, names, gone) => {
         const brokers = names.map((rack, index) => ({ brokerId: index + 1, rack, host: '' }));
         const after = moveReplicas(request({ brokers, partitions, leaving: new Set(gone) }));

@@ -1,5 +1,5 @@
 import type { NodeId } from '@moldau/base';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { type PlacementBroker, placeReplicas } from '../src/index.ts';
 import { seededRandom } from './fixtures.ts';
@@ -35,8 +35,8 @@ const brokers = fc.array(fc.record({ rack: fc.constantFrom('', 'a', 'b', 'c'), h
   maxLength: 9,
 });
 
-test('placement: the result matches the simple model', () => {
-  fc.assert(
+test('placement: the result matches the simple model', async () => {
+  await fc.assert(
     fc.property(brokers, fc.nat(1000), fc.nat(8), (labels, seed, factor) => {
       const all = labels.map((label, brokerId) => ({ brokerId, ...label }));
       const replicationFactor = 1 + (factor % all.length);

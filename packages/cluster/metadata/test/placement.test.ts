@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { assignmentProblem, type PlacementBroker, placeReplicas } from '../src/index.ts';
 import { seededRandom } from './fixtures.ts';
@@ -10,8 +10,8 @@ const brokersArbitrary = fc
   })
   .map((labels) => labels.map((label, index) => ({ brokerId: index + 1, ...label })));
 
-test('placement: brokers are distinct, leaders are even, and as many racks as possible are used', () => {
-  fc.assert(
+test('placement: brokers are distinct, leaders are even, and as many racks as possible are used', async () => {
+  await fc.assert(
     fc.property(
       brokersArbitrary,
       fc.integer({ min: 1, max: 5 }),
@@ -35,8 +35,8 @@ test('placement: brokers are distinct, leaders are even, and as many racks as po
   );
 });
 
-test('placement: without racks, replicas are on different hosts when there are enough', () => {
-  fc.assert(
+test('placement: without racks, replicas are on different hosts when there are enough', async () => {
+  await fc.assert(
     fc.property(
       fc.integer({ min: 1, max: 4 }),
       fc.integer({ min: 1, max: 3 }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import {
   cancelReassignment,
@@ -258,7 +258,7 @@ describe('reassignment', () => {
   });
 });
 
-test('reassignment: with any requests and failures, a cleanly elected leader has all committed records', () => {
+test('reassignment: with any requests and failures, a cleanly elected leader has all committed records', async () => {
   const event = fc.record({
     kind: fc.constantFrom(
       'fence',
@@ -275,7 +275,7 @@ test('reassignment: with any requests and failures, a cleanly elected leader has
     subset: fc.nat(31),
   });
   let ended = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.integer({ min: 1, max: 3 }),
       fc.integer({ min: 1, max: 3 }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { majorityIndex, majorityOf } from '../src/quorum/majority.ts';
 import { type VoteOutcome, Votes } from '../src/quorum/votes.ts';
@@ -28,8 +28,8 @@ describe('majority', () => {
     }
   });
 
-  test('the majority index matches the reference', () => {
-    fc.assert(
+  test('the majority index matches the reference', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.nat(20), { maxLength: 9 }), (indexes) => {
         expect(majorityIndex(indexes)).toBe(dumbMajorityIndex(indexes));
       }),
@@ -42,8 +42,8 @@ describe('majority', () => {
 });
 
 describe('votes', () => {
-  test('the outcome matches the reference', () => {
-    fc.assert(
+  test('the outcome matches the reference', async () => {
+    await fc.assert(
       fc.property(
         fc.array(fc.option(fc.boolean(), { nil: undefined }), { minLength: 1, maxLength: 9 }),
         (responses) => {

@@ -1,5 +1,5 @@
 import { foundingEntry, type Message, type MessageBody, type Output } from '@moldau/raft';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { TestCluster } from './harness/test-cluster.ts';
 
@@ -132,8 +132,8 @@ const body: fc.Arbitrary<MessageBody> = fc.oneof(
   fc.constantFrom<MessageBody>({ kind: 'timeoutNow' }, { kind: 'observe' }),
 );
 
-test('plausibility: arbitrary messages from one peer never fail an assertion', () => {
-  fc.assert(
+test('plausibility: arbitrary messages from one peer never fail an assertion', async () => {
+  await fc.assert(
     fc.property(fc.array(fc.tuple(body, fc.nat({ max: 2 })), { maxLength: 30 }), (messages) => {
       const cluster = leading();
       for (const [invented, rise] of messages) {

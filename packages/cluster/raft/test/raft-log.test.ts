@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { type Entry, entryBytes } from '../src/entry.ts';
 
@@ -15,8 +15,8 @@ const OPERATIONS = fc.array(
 );
 
 describe('log', () => {
-  test('the parts handed to storage rebuild the log after any mix of appends, truncations and compactions', () => {
-    fc.assert(
+  test('the parts handed to storage rebuild the log after any mix of appends, truncations and compactions', async () => {
+    await fc.assert(
       fc.property(OPERATIONS, (operations) => {
         const log = new RaftLog({ index: 0, term: 0 }, []);
         let stored: Entry[] = [];

@@ -1,6 +1,6 @@
 import { MalformedBytesError } from '@moldau/base';
 import { decodeVoters, encodeVoters, foundingEntry, type Replica } from '@moldau/raft';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 
 const VOTERS: Replica[] = [
@@ -21,8 +21,8 @@ test('voter set: truncated bytes and later versions are rejected', () => {
   expect(() => decodeVoters(Uint8Array.of(2, 0))).toThrow(MalformedBytesError);
 });
 
-test('voter set: arbitrary bytes are decoded or rejected', () => {
-  fc.assert(
+test('voter set: arbitrary bytes are decoded or rejected', async () => {
+  await fc.assert(
     fc.property(fc.uint8Array({ maxLength: 64 }), (bytes) => {
       try {
         expect(decodeVoters(bytes).length).toBeLessThanOrEqual(31);

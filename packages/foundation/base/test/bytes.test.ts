@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import {
   ByteReader,
@@ -19,16 +19,16 @@ test('crc32c: known inputs give the check values of RFC 3720', () => {
   expect(crc32c(new Uint8Array(32).fill(255))).toBe(0x62a8ab43);
 });
 
-test('crc32c: a checksum can be continued at any cut', () => {
-  fc.assert(
+test('crc32c: a checksum can be continued at any cut', async () => {
+  await fc.assert(
     fc.property(fc.uint8Array({ maxLength: 100 }), fc.nat(100), (bytes, cut) => {
       expect(crc32c(bytes.subarray(cut), crc32c(bytes.subarray(0, cut)))).toBe(crc32c(bytes));
     }),
   );
 });
 
-test('joinCrc32c: the checksums of two parts give that of their concatenation', () => {
-  fc.assert(
+test('joinCrc32c: the checksums of two parts give that of their concatenation', async () => {
+  await fc.assert(
     fc.property(fc.uint8Array({ maxLength: 5000 }), fc.nat(5000), (bytes, cut) => {
       const second = bytes.subarray(cut);
       expect(joinCrc32c(crc32c(bytes.subarray(0, cut)), crc32c(second), second.length)).toBe(crc32c(bytes));
@@ -36,8 +36,8 @@ test('joinCrc32c: the checksums of two parts give that of their concatenation', 
   );
 });
 
-test('byte writer: safe integers survive a 64-bit number, and a varint of the stated size within 52 bits', () => {
-  fc.assert(
+test('byte writer: safe integers survive a 64-bit number, and a varint of the stated size within 52 bits', async () => {
+  await fc.assert(
     fc.property(fc.maxSafeInteger(), (value) => {
       expect(new ByteReader(new ByteWriter().int64(value).finish()).int64()).toBe(value);
       const small = Math.trunc(value / 2) + 0; // turns -0 into 0: a varint has no -0
@@ -87,9 +87,9 @@ test('byte writer: a patched length replaces the placeholder', () => {
   expect(() => new ByteWriter().patchUint32(0, 1)).toThrow('a patch lies within the written bytes');
 });
 
-test('utf8: a text of any length and alphabet is decoded as it was encoded', () => {
+test('utf8: a text of any length and alphabet is decoded as it was encoded', async () => {
   const texts = (['binary-ascii', 'binary'] as const).map((unit) => fc.string({ unit, maxLength: 80, size: 'max' }));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.oneof(...texts, fc.constantFrom('\u007f', '\u0080', 'caf\u00e9')), (text) => {
       expect(utf8Decode(utf8Encode(text))).toBe(text);
     }),

@@ -1,10 +1,10 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { Fifo } from '../src/index.ts';
 
-test('fifo: behaves like an array', () => {
+test('fifo: behaves like an array', async () => {
   const kinds = fc.constantFrom('push', 'push', 'push', 'shift', 'shift', 'pop', 'insert', 'unshift', 'remove');
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(fc.tuple(kinds, fc.nat(9)), { size: 'medium' }), (steps) => {
       const fifo = new Fifo<number>();
       let model: number[] = [];

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import {
   assert,
@@ -14,8 +14,8 @@ import {
   uuidToBytes,
 } from '../src/index.ts';
 
-test('uuid: the text is the unpadded URL-safe base64 of the 16 bytes, and converts back', () => {
-  fc.assert(
+test('uuid: the text is the unpadded URL-safe base64 of the 16 bytes, and converts back', async () => {
+  await fc.assert(
     fc.property(fc.uint8Array({ minLength: 16, maxLength: 16 }), (bytes) => {
       const text = uuidFromBytes(bytes);
       expect(text).toBe(Buffer.from(bytes).toString('base64url'));

@@ -1,9 +1,9 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { indentJson } from '../src/index.ts';
 
-test('indented JSON: it has the usual layout, and keeps every digit', () => {
-  fc.assert(
+test('indented JSON: it has the usual layout, and keeps every digit', async () => {
+  await fc.assert(
     fc.property(fc.jsonValue({ maxDepth: 4 }), fc.nat(3), (value, indent) => {
       expect(indentJson(JSON.stringify(value, null, indent))).toBe(JSON.stringify(value, null, 2));
     }),

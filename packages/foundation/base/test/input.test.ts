@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { bytesOfString, lines, textIn, unixMsProblem, withoutComments } from '../src/index.ts';
 
@@ -55,8 +55,8 @@ test.each([
   expect(found).toEqual(expected);
 });
 
-test('bytes of a string: hex and base64 are read as Node writes them, and nothing else is', () => {
-  fc.assert(
+test('bytes of a string: hex and base64 are read as Node writes them, and nothing else is', async () => {
+  await fc.assert(
     fc.property(fc.uint8Array(), fc.constantFrom('hex', 'base64', 'base64url'), (bytes, encoding) => {
       const text = Buffer.from(bytes).toString(encoding);
       expect(bytesOfString(text, encoding === 'hex' ? 'hex' : 'base64', 'it')).toEqual(bytes);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { type JsonNumbers, parseJson } from '../src/index.ts';
 
@@ -16,9 +16,9 @@ function outcome(parse: () => unknown): unknown {
 }
 
 describe('JSON', () => {
-  test('the parser agrees with JSON.parse, also after one character was replaced', () => {
+  test('the parser agrees with JSON.parse, also after one character was replaced', async () => {
     const replacement = fc.constantFrom('', ...'"\\,:[]{}-+.0e \n\u00a0');
-    fc.assert(
+    await fc.assert(
       fc.property(fc.json({ maxDepth: 3 }), fc.nat(), replacement, (valid, place, character) => {
         const at = place % valid.length;
         for (const text of [valid, valid.slice(0, at) + character + valid.slice(at + 1)]) {

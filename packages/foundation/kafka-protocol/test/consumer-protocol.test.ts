@@ -1,5 +1,5 @@
 import { MalformedBytesError } from '@moldau/base';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import {
   CONSUMER_PROTOCOL_VERSION_MAX,
@@ -19,7 +19,7 @@ const topicPartitions = fc.array(
 const userData = fc.option(fc.uint8Array({ maxLength: 20 }));
 
 describe.each(VERSIONS)('consumer protocol version %i', (version) => {
-  test('a subscription is decoded with the fields that the version has', () => {
+  test('a subscription is decoded with the fields that the version has', async () => {
     const subscriptions = fc.record({
       topics: fc.array(fc.string(), { maxLength: 4 }),
       userData,
@@ -27,7 +27,7 @@ describe.each(VERSIONS)('consumer protocol version %i', (version) => {
       generationId: fc.integer({ min: -1, max: 1000 }),
       rackId: fc.option(fc.string()),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(subscriptions, (subscription) => {
         const decoded = decodeConsumerSubscription(encodeConsumerSubscription(version, subscription));
         expect(decoded).toEqual({
@@ -40,8 +40,8 @@ describe.each(VERSIONS)('consumer protocol version %i', (version) => {
     );
   });
 
-  test('an assignment is decoded as it was encoded', () => {
-    fc.assert(
+  test('an assignment is decoded as it was encoded', async () => {
+    await fc.assert(
       fc.property(fc.record({ assignedPartitions: topicPartitions, userData }), (assignment) => {
         expect(decodeConsumerAssignment(encodeConsumerAssignment(version, assignment))).toEqual(assignment);
       }),

@@ -1,6 +1,6 @@
 import { Buffer } from 'node:buffer';
 import { concatBytes, MalformedBytesError, utf8Encode } from '@moldau/base';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { FrameSplitter } from '../src/index.ts';
 import { hexToBytes } from './support/messages.ts';
@@ -44,16 +44,16 @@ describe('frame splitter', () => {
   const frames = fc.array(fc.uint8Array({ maxLength: 60 }), { maxLength: 8 });
   const places = fc.array(fc.nat(), { maxLength: 20 });
 
-  test('the frames do not depend on how the bytes are split into chunks', () => {
-    fc.assert(
+  test('the frames do not depend on how the bytes are split into chunks', async () => {
+    await fc.assert(
       fc.property(frames, places, (wanted, where) => {
         expect(plain(split(cut(concatBytes(wanted.map(framed)), where)))).toEqual(plain(wanted));
       }),
     );
   });
 
-  test('the frames are the same when they are taken after all bytes have arrived', () => {
-    fc.assert(
+  test('the frames are the same when they are taken after all bytes have arrived', async () => {
+    await fc.assert(
       fc.property(frames, places, (wanted, where) => {
         const splitter = new FrameSplitter(MAX);
         for (const chunk of cut(concatBytes(wanted.map(framed)), where)) splitter.append(chunk);
@@ -62,8 +62,8 @@ describe('frame splitter', () => {
     );
   });
 
-  test('frames before an invalid size are returned, and none after it', () => {
-    fc.assert(
+  test('frames before an invalid size are returned, and none after it', async () => {
+    await fc.assert(
       fc.property(frames, places, fc.integer({ min: -(2 ** 31), max: -1 }), (wanted, where, size) => {
         const fault = new Uint8Array(4);
         new DataView(fault.buffer).setInt32(0, size);
@@ -149,9 +149,9 @@ describe('frame splitter: invalid sizes', () => {
   });
 });
 
-test('frame splitter: borrowed chunks may be overwritten, however many frames were taken from them', () => {
+test('frame splitter: borrowed chunks may be overwritten, however many frames were taken from them', async () => {
   const someFrames = fc.array(fc.uint8Array({ maxLength: 40 }), { maxLength: 12 });
-  fc.assert(
+  await fc.assert(
     fc.property(someFrames, fc.array(fc.nat()), fc.array(fc.nat(4)), (frames, places, takes) => {
       const splitter = new FrameSplitter(MAX);
       const memory = new Uint8Array(MAX);

@@ -21,13 +21,13 @@ const [frames, seed] = [Number(framesGiven), Number(seedGiven)];
 if (!(Number.isSafeInteger(frames) && frames > 0 && Number.isSafeInteger(seed)))
   throw new Error('both arguments must be whole numbers, and the number of frames greater than 0');
 
-if (kind === 'random' || kind === 'mutated') run(kind);
+if (kind === 'random' || kind === 'mutated') await run(kind);
 else for (const each of ['random', 'mutated']) await inProcess(each);
 
-function run(of: FuzzKind): void {
+async function run(of: FuzzKind): Promise<void> {
   const plan = { kind: of, frames, warmUpFrames: WARM_UP_FRAMES, sampleFrames: SAMPLE_FRAMES, seed };
   stdout.write(`${of}: ${frames} frames after ${WARM_UP_FRAMES} warm-up frames, seed ${seed}\n`);
-  const broken = brokenLimits(watchedFuzz(plan, show), true);
+  const broken = brokenLimits(await watchedFuzz(plan, show), true);
   for (const each of broken) stdout.write(`LIMIT EXCEEDED: ${each}\n`);
   if (broken.length > 0) process.exitCode = 1;
 }

@@ -12,9 +12,9 @@ const SEED = Number(process.env['MOLDAU_FUZZ_SEED'] ?? '20261128');
 
 test.each<FuzzKind>(['random', 'mutated'])(
   `fuzzing: each of ${FRAMES} %s frames is decoded within its budget or rejected, without memory growth (seed ${SEED})`,
-  (kind) => {
+  async (kind) => {
     const plan = { kind, frames: FRAMES, warmUpFrames: 20_000, sampleFrames: FRAMES, seed: SEED };
-    const sample = watchedFuzz(plan);
+    const sample = await watchedFuzz(plan);
     expect(sample.values + sample.refused).toBe(FRAMES);
     // Both outcomes must be common: a fuzzer that always or never fails the first check tests nothing.
     expect(sample.values).toBeGreaterThan(FRAMES / 20);

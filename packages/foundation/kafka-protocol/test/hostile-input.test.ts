@@ -1,5 +1,5 @@
 import { MalformedBytesError } from '@moldau/base';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import {
   APIS,
@@ -279,8 +279,8 @@ describe('truncated input', () => {
 
   for (const message of messageVersions(APIS)) {
     const { direction } = message;
-    test(`${nameOf(message)} is rejected when truncated at any position${direction === 'response' ? ' or followed by an extra byte' : ''}`, () => {
-      for (const value of fc.sample(arbitraryMessage(message), ONE)) {
+    test(`${nameOf(message)} is rejected when truncated at any position${direction === 'response' ? ' or followed by an extra byte' : ''}`, async () => {
+      for (const value of await fc.sample(arbitraryMessage(message), ONE)) {
         const frame = encodeFrame(message, value);
         const ends = Array.from({ length: Math.min(frame.length, ENDS_MAX) }, (_, index) => index);
         const cutOff = [...ends, frame.length - 1].map((end) => frame.subarray(0, end));

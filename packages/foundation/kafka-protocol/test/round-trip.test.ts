@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { APIS } from '../src/index.ts';
 import { arbitraryMessage, messageVersions } from './support/arbitrary-messages.ts';
@@ -8,8 +8,8 @@ const RUNS = 25;
 
 describe('round trip', () => {
   for (const message of messageVersions(APIS)) {
-    test(`${nameOf(message)} is decoded as it was encoded`, () => {
-      fc.assert(
+    test(`${nameOf(message)} is decoded as it was encoded`, async () => {
+      await fc.assert(
         fc.property(arbitraryMessage(message), (value) => {
           const frame = encodeFrame(message, value);
           const decoded = decodeFrame(message, frame);

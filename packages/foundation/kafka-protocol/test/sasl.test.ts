@@ -9,7 +9,7 @@ import {
   utf8Decode,
   utf8Encode,
 } from '@moldau/base';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import {
   decodeAuthorization,
@@ -90,7 +90,7 @@ describe('SASL messages', () => {
     });
   });
 
-  test('names and passwords survive every encoding', () => {
+  test('names and passwords survive every encoding', async () => {
     const text = fc.string({ unit: fc.constantFrom(...',=:% \nař😀', '2C', '3D', '3A', '25'), minLength: 1 });
     const survives = fc.property(text, text, fc.boolean(), (user, password, isToken) => {
       const basic = { scheme: 'basic', user, password } as const;
@@ -101,10 +101,10 @@ describe('SASL messages', () => {
         isToken,
       });
     });
-    fc.assert(survives);
+    await fc.assert(survives);
   });
 
-  test('a damaged message is decoded or malformed, and the error does not quote it', () => {
+  test('a damaged message is decoded or malformed, and the error does not quote it', async () => {
     const asText = (bytes: Uint8Array): string => String.fromCharCode(...bytes);
     const cases = fc.constantFrom<[Uint8Array, (bytes: Uint8Array) => unknown]>(
       [encodePlain({ user: 'a', password: 'SECRET' }), decodePlain],
@@ -124,6 +124,6 @@ describe('SASL messages', () => {
         expect(String(error)).not.toContain('SECRET');
       }
     });
-    fc.assert(holds, { numRuns: 1000 });
+    await fc.assert(holds, { numRuns: 1000 });
   });
 });

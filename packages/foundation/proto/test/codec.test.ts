@@ -1,5 +1,5 @@
 import { MalformedBytesError } from '@moldau/base';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import {
   CommittedBatch,
@@ -27,8 +27,8 @@ test('message codec: a message is decoded as it was encoded', () => {
   });
 });
 
-test('64-bit fields: every safe integer is decoded as it was encoded', () => {
-  fc.assert(
+test('64-bit fields: every safe integer is decoded as it was encoded', async () => {
+  await fc.assert(
     fc.property(fc.maxSafeInteger(), (offset) => {
       const batch = CommittedBatch.create({ offset });
       expect(CommittedBatch.decode(CommittedBatch.encode(batch)).offset).toBe(offset);
@@ -92,8 +92,8 @@ test('message codec: maps, packed numbers and enums are decoded as they were enc
   expect(RegisterBrokerRecord.decode(RegisterBrokerRecord.encode(registration))).toEqual(registration);
 });
 
-test('message codec: random bytes are decoded or rejected with a MalformedBytesError', () => {
-  fc.assert(
+test('message codec: random bytes are decoded or rejected with a MalformedBytesError', async () => {
+  await fc.assert(
     fc.property(fc.uint8Array({ maxLength: 200 }), (bytes) => {
       try {
         FollowerMessage.decode(bytes);

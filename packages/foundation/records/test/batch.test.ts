@@ -1,5 +1,5 @@
 import { MalformedBytesError, pureChecksum, RequestError, utf8Encode } from '@moldau/base';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import {
   assignBatch,
@@ -110,9 +110,9 @@ const UNWRITABLE: readonly RecordData[] = [
 ].map((fields) => ({ ...record('k', 'v'), ...fields }) as unknown as RecordData);
 
 describe('record batch validation', () => {
-  test('records survive encoding and decoding, and null differs from empty', () => {
+  test('records survive encoding and decoding, and null differs from empty', async () => {
     const timed = fc.tuple(recordArbitrary, fc.integer({ min: -1, max: 2 ** 50 }));
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(timed, { minLength: 1, maxLength: 20 }), (records) => {
         const builder = new BatchBuilder();
         let sizeExpected = 0;
@@ -131,7 +131,7 @@ describe('record batch validation', () => {
     );
   });
 
-  test('a record that cannot be written leaves the batch unchanged', () => {
+  test('a record that cannot be written leaves the batch unchanged', async () => {
     const good = fc.tuple(recordArbitrary, fc.integer({ min: -1, max: TIMESTAMP_END_MS - 1 }));
     const bad: fc.Arbitrary<[RecordData, number]> = fc.oneof(
       fc.tuple(recordArbitrary, fc.constantFrom(TIMESTAMP_END_MS, Number.MAX_SAFE_INTEGER, -2, 1.5, Number.NaN)),
@@ -141,7 +141,7 @@ describe('record batch validation', () => {
       good.map((each) => ({ ok: true, each })),
       bad.map((each) => ({ ok: false, each })),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(step, { maxLength: 20 }), good, (steps, last) => {
         const builder = new BatchBuilder();
         const expected = new BatchBuilder();
@@ -184,16 +184,16 @@ describe('record batch validation', () => {
     }
   });
 
-  test('random bytes are rejected', () => {
-    fc.assert(
+  test('random bytes are rejected', async () => {
+    await fc.assert(
       fc.property(fc.uint8Array({ minLength: 1, maxLength: 300 }), (bytes) => {
         expect(() => validateBatches(bytes, pureChecksum)).toThrow(RequestError);
       }),
     );
   });
 
-  test('corrupted records with a matching header are rejected when they are read', () => {
-    fc.assert(
+  test('corrupted records with a matching header are rejected when they are read', async () => {
+    await fc.assert(
       fc.property(fc.nat(), fc.integer({ min: 0, max: 255 }), (at, byte) => {
         const bytes = batchOf(['one', 'two', 'three']);
         bytes[BATCH_HEADER_BYTES + (at % (bytes.length - BATCH_HEADER_BYTES))] = byte;

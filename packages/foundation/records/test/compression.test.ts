@@ -1,7 +1,7 @@
 import { constants, zstdCompressSync } from 'node:zlib';
 import { bytesEqual, concatBytes, MalformedBytesError, pureChecksum, utf8Decode, utf8Encode } from '@moldau/base';
 import { NodeTimers, nodeCompression, systemClock } from '@moldau/host';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { compress, decompress } from '../src/compression/compression.ts';
 import { compressLz4, decompressLz4 as lz4Steps } from '../src/compression/lz4.ts';
@@ -148,7 +148,7 @@ describe('several frames', () => {
 });
 
 describe.each(CODECS)('codec %s', (_, compress, decompress) => {
-  test('any bytes survive compression and decompression', () => {
+  test('any bytes survive compression and decompression', async () => {
     const repetitive = fc
       .array(fc.tuple(fc.uint8Array({ maxLength: 20 }), fc.integer({ min: 1, max: 400 })), { maxLength: 30 })
       .map((parts) =>
@@ -160,7 +160,7 @@ describe.each(CODECS)('codec %s', (_, compress, decompress) => {
           ),
         ),
       );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.oneof(fc.uint8Array({ maxLength: 3000 }), repetitive), (bytes) => {
         expect(run(decompress(compress(bytes), bytes.length)).value).toEqual(bytes);
       }),
@@ -168,7 +168,7 @@ describe.each(CODECS)('codec %s', (_, compress, decompress) => {
     );
   });
 
-  test('short literals and matches at all distances survive', () => {
+  test('short literals and matches at all distances survive', async () => {
     const piece = fc.tuple(
       fc.oneof(fc.uint8Array({ maxLength: 70 }), fc.uint8Array({ maxLength: 300, size: 'max' })),
       fc.integer({ min: 1, max: 40 }),
@@ -183,7 +183,7 @@ describe.each(CODECS)('codec %s', (_, compress, decompress) => {
       const bytes = Uint8Array.from(plain);
       expect(bytesEqual(run(decompress(compress(bytes), bytes.length)).value, bytes)).toBe(true);
     });
-    fc.assert(property, { numRuns: 200 });
+    await fc.assert(property, { numRuns: 200 });
   });
 
   test('many blocks survive compression and decompression, in steps', () => {
@@ -195,7 +195,7 @@ describe.each(CODECS)('codec %s', (_, compress, decompress) => {
     expect(steps).toBeGreaterThan(2);
   });
 
-  test('corrupted bytes cause a MalformedBytesError or stay within the limit', () => {
+  test('corrupted bytes cause a MalformedBytesError or stay within the limit', async () => {
     const good = compress(utf8Encode(Array.from({ length: 200 }, (__, index) => `${index ** 2} springs`).join()));
     const spoilt = fc
       .array(fc.tuple(fc.nat(good.length - 1), fc.nat(255)), { minLength: 1, maxLength: 4 })
@@ -204,7 +204,7 @@ describe.each(CODECS)('codec %s', (_, compress, decompress) => {
         for (const [at, byte] of changes) bytes[at] = byte;
         return bytes;
       });
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.oneof(
           spoilt,

@@ -1,6 +1,6 @@
 import { concatBytes, type Lz4BlockDecoder, MalformedBytesError, present } from '@moldau/base';
 import { nodeCompression } from '@moldau/host';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { atOnce } from '../src/compression/compression.ts';
 import type { Decoding } from '../src/compression/decoding.ts';
@@ -51,7 +51,7 @@ function verdict(frame: Uint8Array, decoding: Decoding, decodeFast?: Lz4BlockDec
   }
 }
 
-test('lz4 kernel: valid and damaged frames get the same bytes or the same error with and without it', () => {
+test('lz4 kernel: valid and damaged frames get the same bytes or the same error with and without it', async () => {
   const count = fc.oneof(fc.nat(20), fc.nat(70), fc.constantFrom(14, 15, 16, 269, 270, 271, 600));
   const sequences = fc.array(fc.record({ literals: count, distance: fc.nat(40), match: count }));
   const valid = fc.tuple(sequences, count).map(([each, last]) => blockOf(each, last));
@@ -69,7 +69,7 @@ test('lz4 kernel: valid and damaged frames get the same bytes or the same error 
     const frame = frameOf(header, all);
     expect(verdict(frame, how, counting)).toBe(verdict(frame, how));
   });
-  fc.assert(agrees, { numRuns: 5_000 });
+  await fc.assert(agrees, { numRuns: 5_000 });
   expect(Math.min(seen.decoded, seen.left)).toBeGreaterThan(1_000);
 });
 

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { frame, readMessageIndexes, unframe, unframeGuid } from '../src/index.ts';
 
@@ -15,14 +15,14 @@ describe('framing', () => {
     expect([...frame(258, Uint8Array.of(9), indexes)]).toEqual([0, 0, 0, 1, 2, ...bytes, 9]);
   });
 
-  test('what is framed is read back', () => {
+  test('what is framed is read back', async () => {
     const indexes = fc.array(fc.nat(), { minLength: 1 });
     const property = fc.property(fc.nat(), indexes, fc.uint8Array(), (id, messageIndexes, payload) => {
       const framed = unframe(Uint8Array.of(7, ...frame(id, payload, messageIndexes)).subarray(1));
       expect(framed?.id).toBe(id);
       expect(framed && readMessageIndexes(framed.payload)).toEqual({ messageIndexes, payload });
     });
-    fc.assert(property);
+    await fc.assert(property);
   });
 
   test.for([[], [0, 0, 0, 1], [1, 0, 0, 0, 1], [0, 255, 0, 0, 1]])('%j has no frame', (bytes) => {

@@ -1,6 +1,6 @@
 import { parseIsoTime } from '@moldau/base';
 import avsc from 'avsc';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { incompatibilities, MisfitError, parseSchema, type Schema, SchemaError } from '../src/index.ts';
 
@@ -103,7 +103,7 @@ describe('avro values', () => {
     { noNullPrototype: true },
   );
 
-  test('the bytes are those of avsc', () => {
+  test('the bytes are those of avsc', async () => {
     const [ours, theirs] = [avro(ALL), avsc.Type.forSchema(JSON.parse(JSON.stringify(ALL)))];
     const check = fc.property(values, (value) => {
       const bytes = theirs.toBuffer(value);
@@ -111,10 +111,10 @@ describe('avro values', () => {
       expect(ours.decode(bytes)).toEqual(value);
       expect(ours.validate(bytes)).toBeUndefined();
     });
-    fc.assert(check, { numRuns: 200 });
+    await fc.assert(check, { numRuns: 200 });
   });
 
-  test('damaged bytes give a misfit or a value, and decode agrees with validate', () => {
+  test('damaged bytes give a misfit or a value, and decode agrees with validate', async () => {
     const schema = avro(ALL);
     const check = fc.property(values, fc.nat(), fc.nat(255), (value, at, byte) => {
       const bytes = schema.encode(value);
@@ -122,27 +122,27 @@ describe('avro values', () => {
       if (schema.validate(bytes) === undefined) expect(schema.decode(bytes)).toBeTypeOf('object');
       else expect(() => schema.decode(bytes)).toThrow(MisfitError);
     });
-    fc.assert(check, { numRuns: 300 });
+    await fc.assert(check, { numRuns: 300 });
   });
 
-  test('all 64 bits of a long are kept', () => {
+  test('all 64 bits of a long are kept', async () => {
     const schema = avro('long');
     const check = fc.property(fc.bigInt({ min: -(2n ** 63n), max: 2n ** 63n - 1n }), (value) => {
       expect(schema.decode(schema.encode(value))).toBe(Number.isSafeInteger(Number(value)) ? Number(value) : value);
     });
-    fc.assert(check, { numRuns: 300 });
+    await fc.assert(check, { numRuns: 300 });
     expect(hexOf(schema.encode('-9223372036854775808'))).toBe('ffffffffffffffffff01');
     expect(() => schema.encode(2n ** 63n)).toThrow('not an integer of 64 bits');
   });
 
-  test('each timestamp of the years 0 to 9999 is text of ISO 8601', () => {
+  test('each timestamp of the years 0 to 9999 is text of ISO 8601', async () => {
     const schema = avro(logical('long', 'timestamp-millis'));
     const check = fc.property(fc.integer({ min: -62_167_219_200_000, max: 253_402_300_799_999 }), (ms) => {
       const text = String(schema.decode(schema.encode(ms)));
       expect(parseIsoTime(text)).toEqual({ unixMs: ms, hasZone: true });
       expect(schema.encode(text)).toEqual(schema.encode(ms));
     });
-    fc.assert(check, { numRuns: 300 });
+    await fc.assert(check, { numRuns: 300 });
   });
 
   const fixed = (size: number, name: string, more = {}) => logical('fixed', name, { name: 'F', size, ...more });

@@ -1,6 +1,6 @@
 import { planPattern, planProblem } from '@moldau/registry-client/patterns';
 import { Ajv2020 } from 'ajv/dist/2020.js';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { incompatibilities, parseSchema, type Schema, SchemaError } from '../src/index.ts';
 
@@ -89,7 +89,7 @@ describe('json schema parsing', () => {
 });
 
 describe('json schema validation', () => {
-  test('the verdicts are those of ajv', () => {
+  test('the verdicts are those of ajv', async () => {
     const ajv = new Ajv2020({ strict: false, validateSchema: false, meta: false, code: { optimize: false } });
     // Ajv 8.20 crashes while it tracks evaluated properties beside an `if`. No keyword of these schemas needs them.
     ajv.opts.unevaluated = false;
@@ -97,7 +97,7 @@ describe('json schema validation', () => {
       const [ours, theirs] = [modern(schema), ajv.compile(schema)];
       expect(list.map((value) => misfit(ours, value) === undefined)).toEqual(list.map((value) => theirs(value)));
     });
-    fc.assert(check, { numRuns: 200 });
+    await fc.assert(check, { numRuns: 200 });
   });
 
   const tree = { $id: 'tree', $dynamicAnchor: 'node', properties: { next: { $dynamicRef: '#node' } } };
@@ -158,7 +158,7 @@ describe('json schema validation', () => {
     expect(schema.validate(Buffer.from('{"id":9223372036854775807}'))?.path).toBe('$.id');
   });
 
-  test('the parser for long numbers agrees with JSON.parse', () => {
+  test('the parser for long numbers agrees with JSON.parse', async () => {
     const schema = json(true);
     const check = fc.property(fc.json(), (text) => {
       const plain = text.replace(/\d{15,}/g, '1');
@@ -168,7 +168,7 @@ describe('json schema validation', () => {
         JSON.parse(plain),
       ]);
     });
-    fc.assert(check, { numRuns: 200 });
+    await fc.assert(check, { numRuns: 200 });
   });
 
   test('a sample fits', () => {
@@ -243,9 +243,9 @@ describe('json schema bounds', () => {
 });
 
 describe('json schema compatibility', () => {
-  test('a compatible reader accepts each value that the writer accepts', () => {
-    const list = fc.sample(values, { seed: 3, numRuns: 150 });
-    const all = fc.sample(schemas, { seed: 3, numRuns: 100 }).map(modern);
+  test('a compatible reader accepts each value that the writer accepts', async () => {
+    const list = await fc.sample(values, { seed: 3, numRuns: 150 });
+    const all = (await fc.sample(schemas, { seed: 3, numRuns: 100 })).map(modern);
     const verdicts = all.map((schema) => list.map((value) => misfit(schema, value) === undefined));
     let compatible = 0;
     for (const [r, reader] of all.entries()) {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { lineDiff } from '../src/line-diff.ts';
 
@@ -13,7 +13,7 @@ function commonLength(from: readonly string[], to: readonly string[]): number {
   return row.at(-1) ?? 0;
 }
 
-test('line diff: it contains both texts, and keeps as many lines as possible', () => {
+test('line diff: it contains both texts, and keeps as many lines as possible', async () => {
   const lines = fc.array(fc.constantFrom('a', 'b', 'c', ''), { maxLength: 12 });
   const property = fc.property(lines, lines, (from, to) => {
     const diff = lineDiff({ from, to });
@@ -24,7 +24,7 @@ test('line diff: it contains both texts, and keeps as many lines as possible', (
       commonLength(from, to),
     );
   });
-  fc.assert(property, { numRuns: 1_000 });
+  await fc.assert(property, { numRuns: 1_000 });
 });
 
 test('line diff: 100,000 different lines between equal ends count as replaced', () => {

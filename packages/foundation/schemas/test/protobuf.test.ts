@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import protobuf from 'protobufjs';
 import { describe, expect, test } from 'vitest';
 import { incompatibilities, MisfitError, ProtobufSchema, parseSchema, type Schema, SchemaError } from '../src/index.ts';
@@ -117,7 +117,7 @@ describe('protobuf parsing', () => {
     expect(() => parse('nonsense')).toThrow('neither a .proto file nor');
   });
 
-  test('a damaged text or descriptor is rejected, or has a text that stays the same', () => {
+  test('a damaged text or descriptor is rejected, or has a text that stays the same', async () => {
     const forms = [Buffer.from(ORDER), Buffer.from(ORDER_DESCRIPTOR, 'base64')];
     const check = fc.property(fc.nat(1), fc.nat(), fc.nat(127), (form, at, byte) => {
       const bytes = Buffer.from(forms[form] ?? []);
@@ -131,7 +131,7 @@ describe('protobuf parsing', () => {
       }
       expect(parse(schema.text).text).toBe(schema.text);
     });
-    fc.assert(check, { numRuns: 200 });
+    await fc.assert(check, { numRuns: 200 });
   });
 });
 
@@ -148,17 +148,17 @@ describe('protobuf values', () => {
     ...{ i: fc.array(signed), j: fc.array(fc.record({ text })) },
   });
 
-  test('the bytes are those of protobufjs', () => {
+  test('the bytes are those of protobufjs', async () => {
     const [ours, theirs] = [parse(ALL), protobuf.parse(ALL).root.lookupType('All')];
     const check = fc.property(values, (value) => {
       const bytes = theirs.encode(theirs.fromObject(value)).finish();
       expect(hexOf(ours.encode(value))).toBe(hexOf(bytes));
       expect(ours.decode(bytes)).toEqual(value);
     });
-    fc.assert(check, { numRuns: 200 });
+    await fc.assert(check, { numRuns: 200 });
   });
 
-  test('damaged bytes give a misfit or a value, and decode agrees with validate', () => {
+  test('damaged bytes give a misfit or a value, and decode agrees with validate', async () => {
     const schema = parse(ALL);
     const check = fc.property(values, fc.nat(), fc.nat(255), (value, at, byte) => {
       const bytes = schema.encode(value);
@@ -166,7 +166,7 @@ describe('protobuf values', () => {
       if (schema.validate(bytes) === undefined) expect(schema.decode(bytes)).toBeTypeOf('object');
       else expect(() => schema.decode(bytes)).toThrow(MisfitError);
     });
-    fc.assert(check, { numRuns: 300 });
+    await fc.assert(check, { numRuns: 300 });
   });
 
   const imports = ['timestamp', 'duration', 'wrappers', 'struct'].map(

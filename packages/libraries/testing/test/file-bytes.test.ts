@@ -1,17 +1,17 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { FileBytes } from '../src/memory/file-bytes.ts';
 
 const SIZE_MAX = 100_000;
 
-test('file bytes: a file has the same bytes as an array after the same writes', () => {
+test('file bytes: a file has the same bytes as an array after the same writes', async () => {
   const place = fc.integer({ min: 0, max: SIZE_MAX });
   const write = fc.record({
     position: place,
     bytes: fc.uint8Array({ maxLength: 200 }),
     times: fc.integer({ min: 1, max: 300 }),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(fc.oneof(write, place), { maxLength: 20 }), (changes) => {
       const file = new FileBytes();
       let model = new Uint8Array(0);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { jsonConverter } from '../src/converters/json.ts';
 import { simpleHeaderConverter } from '../src/converters/simple-header.ts';
@@ -17,13 +17,13 @@ import { datePattern } from '../src/transforms/date-pattern.ts';
 
 const json = (config = {}) => jsonConverter.create(configOf(jsonConverter, config));
 
-test('JSON: any value comes back, also next to a 64-bit integer', () => {
+test('JSON: any value comes back, also next to a 64-bit integer', async () => {
   const plain = fc
     .jsonValue({ maxDepth: 3 })
     .map((value) =>
       JSON.stringify(value, (_, each) => (Math.abs(typeof each === 'number' ? each : 0) > 2 ** 53 ? 0 : each)),
     );
-  fc.assert(
+  await fc.assert(
     fc.property(plain, fc.bigInt(-(2n ** 63n), 2n ** 63n - 1n), (text, integer) => {
       const both = `[${text},${integer}]`;
       expect(parseJson(both)).toEqual([JSON.parse(text), wholeNumber(integer)]);
@@ -82,10 +82,10 @@ test('JsonConverter: an error names the field and not its value, and records sha
   expect(second?.schema).toBe(first?.schema);
 });
 
-test.each(['BASE64', 'NUMERIC'])('JsonConverter: a decimal comes back from %s with every digit', (format) => {
+test.each(['BASE64', 'NUMERIC'])('JsonConverter: a decimal comes back from %s with every digit', async (format) => {
   const schema: Schema = { type: 'bytes', name: LOGICAL.decimal, parameters: { scale: '8' } };
   const converter = json({ 'decimal.format': format });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.bigInt(), fc.stringMatching(/^\d{8}$/), (whole, places) => {
       const value = `${whole}.${places}`;
       expect(converter.decode(converter.encode({ value, schema }, 't'), 't').value).toBe(value);
@@ -94,7 +94,7 @@ test.each(['BASE64', 'NUMERIC'])('JsonConverter: a decimal comes back from %s wi
   expect(() => converter.encode({ value: '1e999999999', schema }, 't')).toThrow('scale');
 });
 
-test('SimpleHeaderConverter: any text keeps its bytes', () => {
+test('SimpleHeaderConverter: any text keeps its bytes', async () => {
   const converter = simpleHeaderConverter.create({});
   const texts = fc.oneof(
     fc.string(),
@@ -102,7 +102,7 @@ test('SimpleHeaderConverter: any text keeps its bytes', () => {
     fc.stringMatching(/^-?[\d.]{1,25}$/),
     fc.stringMatching(/^\d{4}-[01]\d-[0-3]\d(T[0-2]\d:00:00\.000Z)?$/),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(texts, (text) => {
       expect(Buffer.from(converter.encode(converter.decode(Buffer.from(text), 't'), 't') ?? []).toString()).toBe(text);
     }),
@@ -110,9 +110,9 @@ test('SimpleHeaderConverter: any text keeps its bytes', () => {
   );
 });
 
-test('date pattern: it writes and reads what Date does', () => {
+test('date pattern: it writes and reads what Date does', async () => {
   const pattern = datePattern("yyyy-MM-dd'T'HH:mm:ss.SSSX");
-  fc.assert(
+  await fc.assert(
     fc.property(fc.date({ min: new Date('0001-01-01'), max: new Date('9999-01-01'), noInvalidDate: true }), (date) => {
       expect([pattern.format(date.getTime()), Number(pattern.parseNs(date.toISOString()) / 1_000_000n)]).toEqual([
         date.toISOString(),

@@ -2,7 +2,7 @@
 import { hash } from 'node:crypto';
 import { MoldauError } from '@moldau/client';
 import { outboxTable } from '@moldau/client/parts';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test, vi } from 'vitest';
 import { Checkpoint } from '../src/outbox/checkpoint.ts';
 import { HeldRows } from '../src/outbox/held-rows.ts';
@@ -82,10 +82,11 @@ test('outbox: whatever is refused, each key gets its rows once and in order, up 
   const steps = fc.array(fc.record({ rows: fc.array(row, { maxLength: 6 }), pauseMs: fc.nat(600) }));
   const reaches = (name: string, { queue }: OutboxEvent) => queue === '' || queue === name;
   const meet = (a: OutboxEvent, b: OutboxEvent) => a.lane === b.lane && (a.queue === '' || reaches(a.queue, b));
+  const endless = fc.iterator(fc.boolean(), { minLength: Infinity });
   const byLane = (events: OutboxEvent[]) =>
     ['p', 'q'].map((name) => events.filter((it) => reaches(name, it)).sort((a, b) => a.lane.localeCompare(b.lane)));
   await fc.assert(
-    fc.asyncProperty(steps, fc.array(fc.nat(30)), fc.infiniteStream(fc.boolean()), async (all, bad, moods) => {
+    fc.property(steps, fc.array(fc.nat(30)), endless, async (all, bad, moods) => {
       const world = new World();
       const inserted: OutboxEvent[] = [];
       const isBad = ({ id }: OutboxEvent) => bad.includes(Number(id));

@@ -1,11 +1,11 @@
 import { DataError } from '@moldau/connect';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { TimeZone } from '../src/sql/time-zone.ts';
 import { formatTime, formatTimestamp, parseTime, parseTimestamp } from '../src/sql/times.ts';
 
-test('SQL times: text keeps every microsecond, also before 1970 and before the year 1', () => {
-  fc.assert(
+test('SQL times: text keeps every microsecond, also before 1970 and before the year 1', async () => {
+  await fc.assert(
     fc.property(fc.bigInt(-(2n ** 57n), 2n ** 62n), fc.bigInt(-(2n ** 41n), 2n ** 41n), (timestamp, time) => {
       expect(parseTimestamp(formatTimestamp(timestamp, { hasTime: true }))).toBe(timestamp);
       expect(parseTime(formatTime(time))).toBe(time);

@@ -1,6 +1,6 @@
 import type { FlowEdge, FlowNode } from '@moldau/console';
 import type { Problem } from '@moldau/gateway';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { edgeKey, excerptAround, wholeOf } from '../src/flow/excerpt.ts';
 import { layOut, shapeOf } from '../src/flow/layout.ts';
@@ -15,7 +15,7 @@ test('excerpt: of 700 topics it shows the one with trouble and the first by name
   expect(folds).toMatchObject([{ nodeId: 'all', side: 'from', hidden: { length: 701 - nodeIds.length } }]);
 });
 
-test('picture: in any flow each neighbour is shown or counted, boxes stay apart, and order and figures move nothing', () => {
+test('picture: in any flow each neighbour is shown or counted, boxes stay apart, and order and figures move nothing', async () => {
   const pairs = fc.uniqueArray(fc.tuple(fc.nat(30), fc.nat(30)), { selector: String, maxLength: 70, size: 'max' });
   const check = fc.property(pairs, (numbers) => {
     const edges = numbers.flatMap(([from, to]) => chain(`${from}`, `${to}`));
@@ -46,7 +46,7 @@ test('picture: in any flow each neighbour is shown or counted, boxes stay apart,
     expect(overlapping).toEqual([]);
     expect([...lines.values()].filter(({ path }) => !/^M[-\d. eLQ]+$/.test(path))).toEqual([]);
   });
-  fc.assert(check, { numRuns: 15 });
+  await fc.assert(check, { numRuns: 15 });
 });
 
 test('picture: a cycle runs from its source, across a wide screen and down a phone', () => {

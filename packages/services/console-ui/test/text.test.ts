@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { parseConfig } from '../src/connectors/config-text.ts';
 import { link, matchPath, parseAddress, queryOf } from '../src/state/address.ts';
@@ -28,9 +28,9 @@ test('record counts: one that is not exact says "at most", unless it is zero or 
 });
 
 describe('addresses', () => {
-  test('every name comes back from its link', () => {
+  test('every name comes back from its link', async () => {
     const names = fc.oneof(fc.string({ unit: 'binary' }), fc.constantFrom('.', '..', 'a/b', '%2F', '%', '?', '#', '*'));
-    fc.assert(
+    await fc.assert(
       fc.property(names, (name) => {
         const { hash } = new URL(link`/groups/${name}/x` + queryOf({ name }), 'http://localhost/');
         const { parts, query } = parseAddress(hash);

@@ -1,5 +1,5 @@
 import { childTexts, memberTexts } from '@moldau/base';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { bodyChunks, concatenatedObjects, recordLines } from '../src/produce/json-texts.ts';
 
@@ -26,7 +26,7 @@ async function cut(split: typeof lines, bytes: Uint8Array, size: number): Promis
 describe('texts of records', () => {
   test('they do not depend on where the chunks of a body end', async () => {
     await fc.assert(
-      fc.asyncProperty(objects, fc.integer({ min: 1, max: 40 }), async (values, size) => {
+      fc.property(objects, fc.integer({ min: 1, max: 40 }), async (values, size) => {
         const texts = values.map((value) => JSON.stringify(value));
         const body = Buffer.from(`\ufeff${texts.join('\n\n')}`);
         expect(await cut(lines, body, size)).toEqual(texts);
@@ -36,8 +36,8 @@ describe('texts of records', () => {
     );
   });
 
-  test('the children of a value are those that JSON.parse finds', () => {
-    fc.assert(
+  test('the children of a value are those that JSON.parse finds', async () => {
+    await fc.assert(
       fc.property(objects, (values) => {
         const texts = [...childTexts(` ${JSON.stringify(values, null, 1)}`)];
         expect(texts.map((text) => JSON.parse(text))).toEqual(JSON.parse(JSON.stringify(values)));

@@ -1,13 +1,13 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { JsonText, parseJson, stringifyJson } from '../src/index.ts';
 
 const RUNS = { numRuns: 300 };
 
 describe('json', () => {
-  test('without long integers it is that of JavaScript', () => {
+  test('without long integers it is that of JavaScript', async () => {
     const plain = fc.json().filter((text) => !/\d{16}/.test(text));
-    fc.assert(
+    await fc.assert(
       fc.property(plain, (text) => {
         expect(parseJson(text)).toEqual(JSON.parse(text));
         expect(stringifyJson(JSON.parse(text))).toBe(JSON.stringify(JSON.parse(text)));
@@ -16,8 +16,8 @@ describe('json', () => {
     );
   });
 
-  test('64-bit integers keep their digits, and digits in strings stay text', () => {
-    fc.assert(
+  test('64-bit integers keep their digits, and digits in strings stay text', async () => {
+    await fc.assert(
       fc.property(fc.bigInt(-(2n ** 63n), 2n ** 64n), fc.string(), (long, name) => {
         const text = `{"__proto__":[${long},"${long}"],"x":{${JSON.stringify(`${name}\\`)}:${long}}}`;
         expect(stringifyJson(parseJson(text))).toBe(text);

@@ -1,6 +1,6 @@
 import { PassThrough, Readable } from 'node:stream';
 import { propertySeed } from '@moldau/sim-host/test-tier';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { CsvRows } from '../src/commands/produce/csv-rows.ts';
 import { RealCluster } from './real-cluster.ts';
@@ -155,10 +155,10 @@ test('CSV: a row is sent when its line ends, also below a title that came alone'
   expect((await running).code).toBe(0);
 });
 
-test('CSV: each cell comes back as it was before it was quoted', () => {
+test('CSV: each cell comes back as it was before it was quoted', async () => {
   const cell = fc.string({ unit: fc.constantFrom(...'a ,;\t"\n#é') });
   const rows = fc.array(fc.record({ a: cell, b: cell }).filter(({ a, b }) => a + b !== ''));
-  fc.assert(
+  await fc.assert(
     fc.property(rows, fc.constantFrom(',', ';', '\t', '|'), (wanted, separator) => {
       const write = (text: string): string => (/[,;\t"\n]|^ +$/.test(text) ? `"${text.replaceAll('"', '""')}"` : text);
       const text = [{ a: 'a', b: 'b' }, ...wanted].map(({ a, b }) => write(a) + separator + write(b)).join('\n');

@@ -1,11 +1,11 @@
 import { propertySeed } from '@moldau/sim-host/test-tier';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { recordMaker } from '../src/commands/produce/record-maker.ts';
 import { toJson } from '../src/output/json.ts';
 import { jsonRecord } from '../src/output/record-json.ts';
 
-test('record JSON: every record can be converted to a line and back', () => {
+test('record JSON: every record can be converted to a line and back', async () => {
   const toRecord = recordMaker({ input: 'jsonl' }, () => undefined).recordOf;
   // Text, invalid UTF-8, and a byte order mark, which decoders tend to drop.
   const text = fc.oneof(fc.string({ unit: 'binary' }), fc.constant('\ufeff')).map((each) => Buffer.from(each));
@@ -14,7 +14,7 @@ test('record JSON: every record can be converted to a line and back', () => {
   const headers = fc.oneof(fc.array(header), fc.array(header, { minLength: 1001, maxLength: 1100, size: 'max' }));
   const timestamp = fc.oneof(fc.constant(-1), fc.nat({ max: Number.MAX_SAFE_INTEGER }));
   const record = fc.record({ timestamp, key: bytes, value: bytes, headers });
-  fc.assert(
+  await fc.assert(
     fc.property(record, ({ timestamp: at, ...sent }) => {
       const message = {
         topic: 'prices',

@@ -16,7 +16,7 @@ export class KafkaPeer {
   private constructor(socket: Socket) {
     this.#socket = socket;
     socket.setNoDelay(true);
-    socket.on('data', (bytes) => {
+    socket.on('data', (bytes: Buffer) => {
       this.#splitter.append(bytes);
       for (let frame = this.#splitter.next(); frame !== undefined; frame = this.#splitter.next())
         this.#waiting.shift()?.resolve(frame);

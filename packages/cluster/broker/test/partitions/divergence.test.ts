@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { compareLogs, type EpochHistory, type FollowerLog, truncationOffset } from '../../src/partitions/divergence.ts';
 
@@ -100,8 +100,8 @@ const twoLogs = fc
     return logs;
   });
 
-test('divergence: truncating until the logs agree keeps exactly their common prefix', () => {
-  fc.assert(
+test('divergence: truncating until the logs agree keeps exactly their common prefix', async () => {
+  await fc.assert(
     fc.property(twoLogs, ([leaderEpochs, followerEpochs]) => {
       const leader = new Records(0, leaderEpochs);
       const follower = new Records(0, followerEpochs);

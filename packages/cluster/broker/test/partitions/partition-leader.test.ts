@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { FollowerPaces } from '../../src/partitions/follower-paces.ts';
 import { type BrokerView, type LeaderStart, PartitionLeader } from '../../src/partitions/partition-leader.ts';
@@ -384,8 +384,8 @@ function violates(steps: readonly Step[]): string | undefined {
   return undefined;
 }
 
-test('partition leader property: every possible ISR holds everything below the high watermark', () => {
-  fc.assert(
+test('partition leader property: every possible ISR holds everything below the high watermark', async () => {
+  await fc.assert(
     fc.property(fc.array(step, { maxLength: 80, size: 'max' }), (steps) => {
       expect(violates(steps)).toBeUndefined();
     }),

@@ -2,7 +2,7 @@ import { type Clock, pureChecksum } from '@moldau/base';
 import { EMPTY_IMAGE, topicConfig } from '@moldau/metadata';
 import { BATCH_HEADER_BYTES, BatchBuilder, readBatchRecords, recordBatches, withRecords } from '@moldau/records';
 import { Scheduler, SimCompression, SimProcess, SimRandom, SimTimers } from '@moldau/sim-host';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { BatchPreparation } from '../../src/requests/produce/batch-preparation.ts';
 
@@ -54,7 +54,7 @@ test('batch preparation: a consumer can read every batch that is accepted', asyn
   const { preparation, scheduler } = preparationWith(0);
   const outcomes = new Set<string>();
   const change = fc.tuple(fc.nat(), fc.oneof(fc.nat(8), fc.nat(255)));
-  const property = fc.asyncProperty(fc.array(change, { minLength: 1, maxLength: 3 }), async (changes) => {
+  const property = fc.property(fc.array(change, { minLength: 1, maxLength: 3 }), async (changes) => {
     const records = usualBatch().slice(BATCH_HEADER_BYTES);
     for (const [at, byte] of changes) records[at % records.length] = byte;
     const begun = preparation.prepare(

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { Durations } from '../../src/requests/durations.ts';
 
@@ -13,8 +13,8 @@ const times = fc.array(
   { minLength: 1 },
 );
 
-test('durations: a quantile is at least the exact one, and at most 9.1% above it', () => {
-  fc.assert(
+test('durations: a quantile is at least the exact one, and at most 9.1% above it', async () => {
+  await fc.assert(
     fc.property(times, fc.constantFrom(0.5, 0.75, 0.99), (values, quantile) => {
       const exact = values.toSorted((left, right) => left - right)[Math.ceil(quantile * values.length) - 1] ?? 0;
       const ratio = observed(values).recentQuantileMs(quantile, 0) / exact;
@@ -24,8 +24,8 @@ test('durations: a quantile is at least the exact one, and at most 9.1% above it
   );
 });
 
-test('durations: each bucket of the histogram counts the values up to its bound', () => {
-  fc.assert(
+test('durations: each bucket of the histogram counts the values up to its bound', async () => {
+  await fc.assert(
     fc.property(times, (values) => {
       const samples = [...observed(values).samples({ protocol: 'kafka', request: 'Produce' })];
       for (const { labels, value } of samples.filter(({ suffix }) => suffix !== '_sum')) {

@@ -1,5 +1,5 @@
 import { concatBytes, MalformedBytesError, pureChecksum, utf8Encode } from '@moldau/base';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import {
   decodeSnapshot,
@@ -31,8 +31,8 @@ test('snapshot file: a flipped bit, a truncation and trailing bytes are rejected
   expect(() => decodeSnapshot(concatBytes([bytes, Uint8Array.of(0)]), pureChecksum)).toThrow(MalformedBytesError);
 });
 
-test('snapshot file: arbitrary bytes are rejected', () => {
-  fc.assert(
+test('snapshot file: arbitrary bytes are rejected', async () => {
+  await fc.assert(
     fc.property(fc.uint8Array({ maxLength: 100 }), (bytes) => {
       expect(() => decodeSnapshot(bytes, pureChecksum)).toThrow(MalformedBytesError);
     }),

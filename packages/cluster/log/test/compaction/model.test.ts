@@ -1,7 +1,7 @@
 import { pureChecksum } from '@moldau/base';
 import { type Codec, compress, withRecords } from '@moldau/records';
 import { sized } from '@moldau/sim-host/test-tier';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { Compaction, type FinishedReplacement } from '../../src/compaction/compaction.ts';
 import type { LogConfig, LogDirectory, PartitionLog } from '../../src/index.ts';
@@ -278,7 +278,7 @@ test('compaction: agrees with a naive model', async () => {
   const numRuns = sized({ usual: 40, nightly: 100 });
   let checkedTwice = 0;
   await fc.assert(
-    fc.asyncProperty(fc.nat({ max: 1_000_000 }), steps, async (seed, each) => {
+    fc.property(fc.nat({ max: 1_000_000 }), steps, async (seed, each) => {
       const run = await Run.start(seed);
       await run.perform(each);
       if (run.isCheckedTwice) checkedTwice++;

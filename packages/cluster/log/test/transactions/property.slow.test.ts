@@ -1,5 +1,5 @@
 import { sized } from '@moldau/sim-host/test-tier';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { LogDirectory, PartitionLog } from '../../src/index.ts';
 import { hosted } from '../../src/partition/replica-log.ts';
@@ -209,7 +209,7 @@ test('transactions: consumers get what a naive model says', async () => {
   const numRuns = sized({ usual: 40, nightly: 100 });
   let abortedOnDisk = 0;
   await fc.assert(
-    fc.asyncProperty(fc.nat({ max: 1_000_000 }), steps, async (seed, each) => {
+    fc.property(fc.nat({ max: 1_000_000 }), steps, async (seed, each) => {
       const run = await Run.start(seed);
       await run.perform(each);
       abortedOnDisk += run.abortedOnDisk;

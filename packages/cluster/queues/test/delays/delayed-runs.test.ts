@@ -1,6 +1,6 @@
 import { SHARE_RECORDS, type ShareStateValue } from '@moldau/coordinators';
 import { propertySeed } from '@moldau/sim-host/test-tier';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { SharePartition } from '../../src/state/share-partition.ts';
 import { EMPTY, KEY, Queue } from '../support/model-queue.ts';
@@ -14,9 +14,9 @@ const step = fc.record({
   delays: fc.array(fc.oneof(fc.constantFrom(0, 'absent' as const), fc.nat(300), fc.nat(300)), { maxLength: 8 }),
 });
 
-test('delayed runs: no record is early, lost, or delivered after its end was stored', () => {
+test('delayed runs: no record is early, lost, or delivered after its end was stored', async () => {
   let restored = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(fc.integer({ min: 1, max: 6 }), fc.array(step, { maxLength: 200, size: 'max' }), (batchSize, steps) => {
       const queue = new Queue(batchSize);
       let held: number[] = [];

@@ -1,7 +1,7 @@
 import { present } from '@moldau/base';
 import { decodeRecords, encodeRecords, SHARE_RECORDS, ShareState, type StateBatch } from '@moldau/coordinators';
 import { sized } from '@moldau/sim-host/test-tier';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { SharePartition } from '../../src/state/share-partition.ts';
 import { KEY, Queue } from '../support/model-queue.ts';
@@ -102,7 +102,7 @@ test('retries: a state of level 18 stays readable, also when it is cut, and a da
     expect(sent({ retryList: Uint8Array.from(list) })).toBeUndefined();
 });
 
-test('retries: among delays, keys, cancellations and failovers each runs at its time, with its attempt', () => {
+test('retries: among delays, keys, cancellations and failovers each runs at its time, with its attempt', async () => {
   const length = 1500;
   const dues = fc.array(fc.constantFrom(0, 0, 0, 1500, 9000, 'absent' as const), { minLength: 7, maxLength: 13 });
   const steps = fc.array(fc.noBias(fc.tuple(fc.nat(19), fc.nat(length - 1))), { minLength: 300, maxLength: 300 });
@@ -149,7 +149,7 @@ test('retries: among delays, keys, cancellations and failovers each runs at its 
     }
     expect([open.size, queue.leader.runs]).toEqual([0, 0]);
   });
-  fc.assert(property, { numRuns: sized({ usual: 4, nightly: 100 }), endOnFailure: true });
+  await fc.assert(property, { numRuns: sized({ usual: 4, nightly: 100 }), endOnFailure: true });
   expect(restoredLists).toBeGreaterThan(0);
 });
 

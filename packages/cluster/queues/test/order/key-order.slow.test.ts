@@ -1,6 +1,6 @@
 import { SHARE_RECORDS } from '@moldau/coordinators';
 import { sized } from '@moldau/sim-host/test-tier';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { EMPTY, KEY, Queue } from '../support/model-queue.ts';
 
@@ -50,7 +50,7 @@ const step = fc.record({
 
 test.each([true, false])(
   'jobs: exactly those run that are due, not cancelled, and first of their key (order: %s)',
-  (isOrderedByKey) => {
+  async (isOrderedByKey) => {
     let restoredLists = 0;
     const steps = fc.array(step, { maxLength: 200, size: 'max' });
     const property = fc.property(fc.integer({ min: 1, max: 6 }), fc.boolean(), steps, (batchSize, hasLists, drawn) => {
@@ -147,7 +147,7 @@ test.each([true, false])(
       for (takeAll(); running.length > 0; takeAll()) while (running.length > 0) finish(0, 'accept');
       expect([...open.keys()].filter((offset) => offset >= logStart)).toEqual([]);
     });
-    fc.assert(property, { numRuns: sized({ usual: 150, nightly: 1000 }) });
+    await fc.assert(property, { numRuns: sized({ usual: 150, nightly: 1000 }) });
     expect(restoredLists).toBeGreaterThan(10);
   },
 );

@@ -1,5 +1,5 @@
 import { propertySeed } from '@moldau/sim-host/test-tier';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { RecordRuns, type Run } from '../../src/runs/record-runs.ts';
 
@@ -21,7 +21,7 @@ function runsOf(states: readonly number[], startOffset: number): readonly Run<nu
   return runs;
 }
 
-test('record runs: they agree with an array of single records, over many blocks', () => {
+test('record runs: they agree with an array of single records, over many blocks', async () => {
   const step = fc.record({
     kind: fc.constantFrom('update', 'update', 'update', 'append', 'start'),
     at: fc.nat(1000),
@@ -48,7 +48,7 @@ test('record runs: they agree with an array of single records, over many blocks'
       expect([...runs.atMost(itself, 1)]).toEqual(expected.filter((run) => run.state <= 1));
     }
   });
-  fc.assert(agrees, { numRuns: 40, seed: propertySeed(932) });
+  await fc.assert(agrees, { numRuns: 40, seed: propertySeed(932) });
 });
 
 test('record runs: a search after a change looks only at the runs near it', () => {

@@ -1,5 +1,5 @@
 import { sized } from '@moldau/sim-host/test-tier';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { Queue } from '../support/model-queue.ts';
 
@@ -32,7 +32,7 @@ test('cancel: reminders between jobs that no worker has read take few runs, and 
   expect(work(queue)).toEqual(offsets.filter((each) => each % 20 === 1));
 });
 
-test('cancel: in a backlog, exactly the other jobs run, at their times and in the order of their keys', () => {
+test('cancel: in a backlog, exactly the other jobs run, at their times and in the order of their keys', async () => {
   const length = 2200;
   const dues = fc.array(fc.constantFrom(0, 0, LATER_MS, 'absent' as const), { minLength: 7, maxLength: 13 });
   const steps = fc.array(fc.noBias(fc.tuple(fc.nat(39), fc.nat(length - 1))), { minLength: 600, maxLength: 600 });
@@ -69,5 +69,5 @@ test('cancel: in a backlog, exactly the other jobs run, at their times and in th
     ran(work(queue));
     expect(open.size).toBe(0);
   });
-  fc.assert(property, { numRuns: sized({ usual: 4, nightly: 60 }), endOnFailure: true });
+  await fc.assert(property, { numRuns: sized({ usual: 4, nightly: 60 }), endOnFailure: true });
 });

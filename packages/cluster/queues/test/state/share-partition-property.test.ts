@@ -1,7 +1,7 @@
 import { present } from '@moldau/base';
 import { SHARE_RECORDS, type ShareRecord, ShareState, type StateChanges } from '@moldau/coordinators';
 import { propertySeed } from '@moldau/sim-host/test-tier';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { DUE_AFTER_CRASH } from '../../src/runs/record-state.ts';
 import { SharePartition, type ShareRules } from '../../src/state/share-partition.ts';
@@ -291,9 +291,9 @@ function release(record: ModelRecord, dueMs: number): void {
   Object.assign(record, { owner: undefined, dueMs, isDone: record.deliveries >= RULES.deliveriesMax });
 }
 
-test('share partition: it agrees with a model of single records, through failovers', () => {
+test('share partition: it agrees with a model of single records, through failovers', async () => {
   let survived = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(step, { maxLength: 120, size: 'max' }), (steps) => {
       const model = new Model();
       for (const each of steps) model.take(each);

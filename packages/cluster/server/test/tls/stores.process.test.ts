@@ -1,6 +1,6 @@
 import { X509Certificate } from 'node:crypto';
 import { KeyStoreError, readKeyStore, readTrustStore, subjectName } from '@moldau/host';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { AUTHORITY, OpenSsl } from './openssl.ts';
 
@@ -87,11 +87,11 @@ describe('subject names', () => {
     expect(subjectName(new X509Certificate(ssl.text('named.crt')))).toBe(name);
   });
 
-  test('damaged bytes throw nothing', () => {
+  test('damaged bytes throw nothing', async () => {
     const { raw } = new X509Certificate(ssl.text('leaf.crt'));
     const property = fc.property(fc.nat(150), fc.nat(255), (at, byte) => {
       expect(() => subjectName({ raw: Buffer.from(raw).fill(byte, at, at + 1) })).not.toThrow();
     });
-    fc.assert(property, { numRuns: 1000 });
+    await fc.assert(property, { numRuns: 1000 });
   });
 });

@@ -156,8 +156,8 @@ test('lean connections: another implementation of HTTP/2 reads both directions a
   const tap = createServer((socket) => {
     const server = connect(port, '127.0.0.1');
     for (const each of [socket, server]) each.on('error', () => undefined);
-    socket.on('data', (piece) => up.push(piece)).pipe(server);
-    server.on('data', (piece) => down.push(piece)).pipe(socket);
+    socket.on('data', (piece: Buffer) => up.push(piece)).pipe(server);
+    server.on('data', (piece: Buffer) => down.push(piece)).pipe(socket);
   });
   const messages = [Buffer.from('a'), Buffer.alloc(50_000, 'b')];
   const { stream, closed } = open(await addressOf(tap));
@@ -176,7 +176,7 @@ test('lean connections: another implementation of HTTP/2 reads both directions a
 
   const replay = createServer((socket) => {
     // The response must follow the request.
-    socket.on('data', (piece) => piece.includes('ready') && socket.write(Buffer.concat(down)));
+    socket.on('data', (piece: Buffer) => piece.includes('ready') && socket.write(Buffer.concat(down)));
   });
   const session = connectHttp2(`http://${await addressOf(replay)}`, { settings });
   const response = session.request({ ':method': 'POST' }).end('ready');
@@ -237,7 +237,7 @@ test('lean connections: the receiver refills both windows', async () => {
   let received = Buffer.alloc(0);
   const server = createServer((socket) => {
     socket.on('error', () => undefined).write(SERVER_OPENING);
-    socket.on('data', (piece) => {
+    socket.on('data', (piece: Buffer) => {
       received = Buffer.concat([received, piece]);
     });
     for (let count = 0; count < 65; count++) socket.write(megabyte);
@@ -253,7 +253,7 @@ test('lean connections: a peer that stays silent is given up, and one that answe
   const accepted = Promise.withResolvers<Socket>();
   const silent = createServer((socket) => {
     socket.on('error', () => undefined).write(SERVER_OPENING);
-    socket.on('data', (piece) => piece.includes(ECHO.path) && accepted.resolve(socket));
+    socket.on('data', (piece: Buffer) => piece.includes(ECHO.path) && accepted.resolve(socket));
   });
   const lost = open(await addressOf(silent));
   const kept = open(await listening(echo()));

@@ -1,5 +1,5 @@
 import { uuidFromBytes } from '@moldau/base';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Api } from '../../src/definition/api.ts';
 import type { Field, Fields, ScalarType } from '../../src/definition/field.ts';
 import { ZERO_UUID } from '../../src/index.ts';

@@ -1,5 +1,5 @@
 import { MalformedBytesError } from '@moldau/base';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { APIS, type DecodeLimits, decodeRequest, FrameSplitter, openRequest } from '../../src/index.ts';
 import { arbitraryMessage, type MessageVersion, messageVersions } from './arbitrary-messages.ts';
 import { decodeFrame, EVERYTHING, encodeFrame } from './messages.ts';
@@ -29,12 +29,12 @@ export interface Specimen {
 }
 
 /** Valid frames of every message in every version, cut to 2000 bytes. */
-export function specimens(seed: number): readonly Specimen[] {
-  return messageVersions(APIS).flatMap((message) =>
-    fc
-      .sample(arbitraryMessage(message), { numRuns: SAMPLES, seed })
-      .map((value) => ({ message, frame: encodeFrame(message, value).slice(0, 2000) })),
-  );
+export async function specimens(seed: number): Promise<readonly Specimen[]> {
+  const all: Specimen[] = [];
+  for (const message of messageVersions(APIS))
+    for (const value of await fc.sample(arbitraryMessage(message), { numRuns: SAMPLES, seed }))
+      all.push({ message, frame: encodeFrame(message, value).slice(0, 2000) });
+  return all;
 }
 
 /**

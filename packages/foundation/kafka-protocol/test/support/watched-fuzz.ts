@@ -39,9 +39,9 @@ export interface FuzzSample extends FuzzOutcome {
  * Decodes fuzzed frames and takes measurements. The last sample has the largest growth and the longest block of the
  * whole run.
  */
-export function watchedFuzz(plan: FuzzPlan, onSample?: (sample: FuzzSample) => void): FuzzSample {
+export async function watchedFuzz(plan: FuzzPlan, onSample?: (sample: FuzzSample) => void): Promise<FuzzSample> {
   const { kind, seed } = plan;
-  const [roll, valid, collect] = [dice(seed), specimens(seed), collector()];
+  const [roll, valid, collect] = [dice(seed), await specimens(seed), collector()];
   fuzz(kind, plan.warmUpFrames, roll, valid);
   const { rss } = memoryUsage();
   collect();

@@ -56,8 +56,8 @@ function everything(builder: Builder, input: Stream<string | null, string>): voi
 }
 
 describe('bad records', () => {
-  test('a skipped record leaves no trace in any state', () => {
-    holds(events, (all) => {
+  test('a skipped record leaves no trace in any state', async () => {
+    await holds(events, (all) => {
       const bad = all.filter(({ isRight, timestamp }) => !isRight && timestamp % 3 === 0);
       const { driver, reported } = skipping((builder) => {
         const input = builder.stream(LEFT);

@@ -6,8 +6,8 @@ const ONE = { partitions: 1 };
 const joining = (it: Builder) => it.stream(LEFT).leftJoinTable(it.table(RIGHT), pair).to(OUT);
 
 describe('a stream joins a table as of its own time', () => {
-  test('with disorder on both sides, deletions and restarts', () => {
-    holds(events, (all) => {
+  test('with disorder on both sides, deletions and restarts', async () => {
+    await holds(events, (all) => {
       using driver = driverOf(joining);
       const updates: { key: string; value: string | null; timestamp: number }[] = [];
       for (const [index, { isRight, restartsAfter, ...record }] of all.entries()) {

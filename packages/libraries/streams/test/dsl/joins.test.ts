@@ -96,8 +96,8 @@ describe('joins', () => {
     expect(output(driver)).toBe(expected);
   });
 
-  test.each(KINDS)('%s of streams equals a model', (kind) => {
-    holds(events, (all) => {
+  test.each(KINDS)('%s of streams equals a model', async (kind) => {
+    await holds(events, (all) => {
       const options = { within: { before: 2, after: 7 }, grace: 30 };
       const driver = driverOf((builder) => builder.stream(LEFT)[kind](builder.stream(RIGHT), pair, options).to(OUT));
       feed(driver, all, { hasRight: true });
@@ -125,8 +125,8 @@ describe('joins', () => {
 
   test.each([...KINDS, 'joinForeign', 'leftJoinForeign'] as const)(
     '%s of tables equals a model, and so does a count of it',
-    (kind) => {
-      holds(events, (all) => {
+    async (kind) => {
+      await holds(events, (all) => {
         const isForeign = kind === 'joinForeign' || kind === 'leftJoinForeign';
         const driver = driverOf(
           (builder) => {

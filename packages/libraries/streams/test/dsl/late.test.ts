@@ -41,9 +41,9 @@ function finalResults(driver: TestDriver): string[] {
 }
 
 describe('late records', () => {
-  test.each(STEPS)('%s: the results are those of a batch over all other records', (name, define) => {
+  test.each(STEPS)('%s: the results are those of a batch over all other records', async (name, define) => {
     for (const grace of [0, 3])
-      holds(events, (all) => {
+      await holds(events, (all) => {
         const hasRight = name.endsWith('join');
         const driver = driverOf((builder) => define(builder, { grace }));
         const timely = all.filter((event, index) => {

@@ -1,5 +1,5 @@
 import { utf8Decode, utf8Encode } from '@moldau/base';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { json } from '../../src/index.ts';
 import { outputCodec } from '../../src/topology/output-codec.ts';
@@ -8,10 +8,10 @@ const values = outputCodec<unknown>('value');
 const keys = outputCodec<unknown>('key');
 
 describe('outputs of schemas', () => {
-  test('a value comes back as it was', () => {
+  test('a value comes back as it was', async () => {
     const leaves = [fc.string(), fc.double().filter((n) => !Object.is(n, -0)), fc.date(), fc.bigInt()];
     const key = fc.constantFrom('a', 'value', '$moldau');
-    fc.assert(
+    await fc.assert(
       fc.property(fc.anything({ key, values: leaves, withMap: true, withSet: true, maxDepth: 3 }), (value) => {
         expect(values.decode(values.encode(value))).toEqual(value);
       }),

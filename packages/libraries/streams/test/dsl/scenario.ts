@@ -1,5 +1,5 @@
 import { propertySeed } from '@moldau/sim-host/test-tier';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import {
   type Builder,
   streams,
@@ -84,6 +84,6 @@ export function feed(driver: TestDriver, all: readonly Event[], { hasRight = fal
   }
 }
 
-export function holds<T>(arbitrary: fc.Arbitrary<T>, check: (value: T) => void): void {
-  fc.assert(fc.property(arbitrary, check), { seed: propertySeed(14), numRuns: 60 });
+export async function holds<T>(arbitrary: fc.Arbitrary<T>, check: (value: T) => void): Promise<void> {
+  await fc.assert(fc.property(arbitrary, check), { seed: propertySeed(14), numRuns: 60 });
 }

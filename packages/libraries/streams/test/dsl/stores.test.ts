@@ -1,5 +1,5 @@
 import { present } from '@moldau/base';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import {
   type Builder,
@@ -222,11 +222,11 @@ describe('stores', () => {
     expect(() => keyOfText(int32(), 'ann')).toThrow('"ann" is not a key of this store');
   });
 
-  test('the store of the driver equals a sorted list', () => {
+  test('the store of the driver equals a sorted list', async () => {
     const store = new MemoryStore();
     const key = (number: number): Uint8Array => Uint8Array.of(number >> 8, number);
     const model = new Set<number>();
-    holds(
+    await holds(
       fc.tuple(fc.nat(3_000), fc.nat(900), fc.boolean(), fc.nat(3_000), fc.nat(3_000), fc.boolean()),
       ([from, count, isPut, start, end, isReversed]) => {
         for (let number = from; number < from + count; number++) {

@@ -37,8 +37,8 @@ describe('tables', () => {
     expect(output(driver, COUNTS)).toBe('x=1@1 x=2@2 x=2@3 x=1@4 y=1@4 x=0@5');
   });
 
-  test('a sum by group equals a fresh one, also of aggregates that change in place', () => {
-    holds(events, (all) => {
+  test('a sum by group equals a fresh one, also of aggregates that change in place', async () => {
+    await holds(events, (all) => {
       const driver = driverOf(
         (builder) =>
           builder

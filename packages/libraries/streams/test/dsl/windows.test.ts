@@ -76,8 +76,8 @@ describe('windows', () => {
     expect(driver.dropped.late).toBe(late);
   });
 
-  test.each([false, true])('hopping windows equal a model; only final results: %s', (isFinal) => {
-    holds(events, (all) => {
+  test.each([false, true])('hopping windows equal a model; only final results: %s', async (isFinal) => {
+    await holds(events, (all) => {
       const driver = collecting(hopping(10, { advance: 4, grace: 3 }), { isFinal });
       feed(driver, all);
       const nowAt = (index: number): number => Math.max(...all.slice(0, index + 1).map((it) => it.timestamp));
@@ -102,8 +102,8 @@ describe('windows', () => {
     });
   });
 
-  test('sliding windows equal a model', () => {
-    holds(events, (all) => {
+  test('sliding windows equal a model', async () => {
+    await holds(events, (all) => {
       const driver = collecting(sliding(8, { grace: 100 }));
       feed(driver, all);
       const expected: Record<string, string> = {};
@@ -117,8 +117,8 @@ describe('windows', () => {
     });
   });
 
-  test('sessions equal a model, also across segments', () => {
-    holds(events, (drawn) => {
+  test('sessions equal a model, also across segments', async () => {
+    await holds(events, (drawn) => {
       const all = drawn.map((event) => ({ ...event, timestamp: event.timestamp * 10_000 }));
       const driver = collecting(sessions('50s', { grace: '1h' }));
       feed(driver, all);
@@ -137,8 +137,8 @@ describe('windows', () => {
 
   test.each([sliding(8, { grace: 2 }), sessions(4, { grace: 2 })])(
     '$kind: neither restarts nor `keep` change the output',
-    (windows) => {
-      holds(events, (all) => {
+    async (windows) => {
+      await holds(events, (all) => {
         const [restarted, kept] = [collecting(windows), collecting({ ...windows, keepMs: 1_000 })];
         feed(restarted, all);
         feed(

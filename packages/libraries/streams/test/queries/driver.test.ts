@@ -1,6 +1,6 @@
 import { crc32 } from 'node:zlib';
 import { propertySeed } from '@moldau/sim-host/test-tier';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, expectTypeOf, test } from 'vitest';
 import {
   bytes,
@@ -33,7 +33,7 @@ describe('queries in the test driver', () => {
   test('the pages of a key, a prefix or a range have each row of each partition once, in order', async () => {
     const key = fc.string({ unit: fc.constantFrom('a', 'b', '\0'), maxLength: 3 });
     const rows = fc.uniqueArray(fc.tuple(key, fc.nat(5)), { selector: String, maxLength: 40, size: 'max' });
-    const property = fc.asyncProperty(rows, key, key, fc.nat(3), fc.boolean(), async (all, a, b, more, isOrdered) => {
+    const property = fc.property(rows, key, key, fc.nat(3), fc.boolean(), async (all, a, b, more, isOrdered) => {
       const store = keyValueStore('rows', string(), json<number>(), { isOrdered });
       const driver = driverOf(
         (builder) =>

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { fromBinary, toBinary } from '../../src/state/binary.ts';
 import { LocalStateDirectory } from '../../src/state/local-state-directory.ts';
@@ -20,7 +20,7 @@ const query = fc.record({ start: bound, end: bound, isReversed: fc.boolean(), co
 test('task state: equals sorted arrays after any writes, commits and rollbacks, and so does its changelog', async () => {
   // Long keys make a tree of several levels out of few.
   const cases = [fc.constantFrom(0, 900), fc.array(fc.tuple(step, query), { maxLength: 30, size: 'max' })] as const;
-  const property = fc.asyncProperty(...cases, async (padding, steps) => {
+  const property = fc.property(...cases, async (padding, steps) => {
     const keys = Array.from({ length: KEY_COUNT + 1 }, (_, at) =>
       at === 0 ? new Uint8Array() : fromBinary(String.fromCharCode(at + 50).padEnd(at % 3 ? padding : 0, '\0')),
     );

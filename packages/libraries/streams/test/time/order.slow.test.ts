@@ -1,3 +1,4 @@
+import { present } from '@moldau/base';
 import { describe, expect, test } from 'vitest';
 import { type Builder, describeApplication, planReset, streams, string, topic } from '../../src/index.ts';
 import { pair } from '../dsl/scenario.ts';
@@ -239,7 +240,8 @@ describe('a stream joins a table on a cluster', () => {
     const app = await on.run(builder);
     await app.caughtUp();
     await app.close();
-    const { losses } = await planReset(on.client, await describeApplication(on.client, 'app'));
+    const application = present(await describeApplication(on.client, 'app'), 'the application');
+    const { losses } = await planReset(on.client, application);
     expect(losses.map(({ message }) => message)).toEqual([expect.stringContaining('topic users is compacted')]);
   });
 });

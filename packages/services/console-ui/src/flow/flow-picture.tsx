@@ -144,7 +144,7 @@ function Box({ node, problem, isStart }: BoxProps) {
   return (
     <a
       class={`flow-node is-${node.kind} ${toneOf(problem)}`}
-      href={page?.(node.name)}
+      {...(page ? { href: page(node.name) } : {})}
       title={`${name}\n${problem ? visible(problem.message) : below}`}
       aria-current={isStart || undefined}
     >

@@ -17,25 +17,30 @@ interface TextFieldProps extends FieldProps<string> {
   readonly type?: 'text' | 'password' | 'whole' | 'datetime-local';
   readonly placeholder?: string | undefined;
   readonly autocomplete?: string;
+  /** Values to choose from, for the type `text`. */
   readonly suggestions?: readonly string[] | undefined;
 }
 
 /** A field for one line of text. */
 export function TextField({ type = 'text', placeholder, autocomplete = 'off', suggestions, ...field }: TextFieldProps) {
   const list = useId();
+  const attributes = {
+    text: { type: 'text', list: suggestions && list },
+    password: { type: 'password' },
+    whole: { inputMode: 'numeric', pattern: '[0-9]+', title: 'A whole number' },
+    'datetime-local': { type: 'datetime-local', step: 1 },
+  } as const;
   return (
     <Field {...field}>
       {(control) => (
         <>
           <input
             {...control}
-            {...(type === 'whole' ? { inputMode: 'numeric', pattern: '[0-9]+', title: 'A whole number' } : { type })}
-            {...(type === 'datetime-local' && { step: 1 })}
+            {...attributes[type]}
             placeholder={placeholder}
             autocomplete={autocomplete}
             autocapitalize="off"
             spellcheck={false}
-            list={suggestions && list}
             onInput={(event) => field.onChange(event.currentTarget.value)}
           />
           {suggestions && (

@@ -82,7 +82,7 @@ export class ApiRequest {
 
   /** Returns the warnings once the route is done. A parameter that it has not read gets one, unless it is off. */
   warnings(): string[] {
-    for (const [name, value] of Object.entries(this.#request.query()))
+    for (const [name, value = ''] of Object.entries(this.#request.query()))
       if (!this.#usedParameters.has(name) && !/^(false)?$/i.test(value))
         this.warn(`The parameter ${quoted(name)} has no effect.`);
     return [...this.#warnings];

@@ -44,7 +44,7 @@ export function repeatRequest(port: number, request: Buffer, endMs: number): Pro
     socket.on('error', ({ message }) => fail(`cannot be reached: ${message}`));
     socket.on('timeout', () => fail('does not answer'));
     socket.on('close', () => fail('closed a connection'));
-    socket.on('data', (bytes) => {
+    socket.on('data', (bytes: Buffer) => {
       splitter.append(bytes);
       for (let frame = splitter.next(); frame !== undefined; frame = splitter.next()) {
         const code = decodeResponse(produce, PRODUCE_VERSION, frame).responses[0]?.partitionResponses[0]?.errorCode;

@@ -1,5 +1,5 @@
 import { sequenceAfter } from '@moldau/records';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import {
   type AttemptOutcome,
@@ -173,8 +173,8 @@ class Model {
 }
 
 describe('in-flight batches', () => {
-  test('under any faults, batches are written once and in order, and reported outcomes are true', () => {
-    fc.assert(
+  test('under any faults, batches are written once and in order, and reported outcomes are true', async () => {
+    await fc.assert(
       fc.property(steps, (script) => {
         const model = new Model();
         for (const step of script) model.step(step);

@@ -1,11 +1,11 @@
 import type { Codec } from '@moldau/base';
 import { frame } from '@moldau/registry-client/framing';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { bytes, float64, int32, int64, json, string } from '../../../src/index.ts';
 
-function roundTrips<T>(codec: Codec<T>, values: fc.Arbitrary<T>): void {
-  fc.assert(
+async function roundTrips<T>(codec: Codec<T>, values: fc.Arbitrary<T>): Promise<void> {
+  await fc.assert(
     fc.property(values, (value) => {
       expect(codec.decode(codec.encode(value))).toEqual(value);
     }),
@@ -13,13 +13,13 @@ function roundTrips<T>(codec: Codec<T>, values: fc.Arbitrary<T>): void {
 }
 
 describe('codecs', () => {
-  test('decoding returns the encoded value', () => {
-    roundTrips(string(), fc.string({ unit: 'grapheme' }));
-    roundTrips(bytes(), fc.uint8Array());
-    roundTrips(int32(), fc.integer({ min: -(2 ** 31), max: 2 ** 31 - 1 }));
-    roundTrips(int64(), fc.bigInt({ min: -(2n ** 63n), max: 2n ** 63n - 1n }));
-    roundTrips(float64(), fc.double());
-    roundTrips(
+  test('decoding returns the encoded value', async () => {
+    await roundTrips(string(), fc.string({ unit: 'grapheme' }));
+    await roundTrips(bytes(), fc.uint8Array());
+    await roundTrips(int32(), fc.integer({ min: -(2 ** 31), max: 2 ** 31 - 1 }));
+    await roundTrips(int64(), fc.bigInt({ min: -(2n ** 63n), max: 2n ** 63n - 1n }));
+    await roundTrips(float64(), fc.double());
+    await roundTrips(
       json<unknown>(),
       fc.jsonValue().map((value) => JSON.parse(JSON.stringify(value)) as unknown),
     );

@@ -1,6 +1,6 @@
 import { inspect } from 'node:util';
 import { utf8Encode } from '@moldau/base';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { z } from 'zod';
 import { defineTopic, int32, int64, json, type StandardSchema, ValidationError } from '../../../src/index.ts';
@@ -35,9 +35,9 @@ describe('integers beyond 2^53', () => {
     (text) => expect(read(text)).toBe(JSON.parse(text)),
   );
 
-  test('json() and a schema read every number that they write', () => {
+  test('json() and a schema read every number that they write', async () => {
     const large = fc.bigInt({ min: -(2n ** 72n), max: 2n ** 72n }).map(Number);
-    fc.assert(
+    await fc.assert(
       fc.property(fc.oneof(large, fc.double({ noNaN: true, noDefaultInfinity: true })), (n) => {
         const text = JSON.stringify([n]);
         for (const got of [read(text), readWith(z.array(z.number()), text), readWith(z.unknown(), text)])

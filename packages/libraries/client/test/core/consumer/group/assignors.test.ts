@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { type PartitionName, partitionKey } from '../../../../src/core/base/partition-name.ts';
 import type {
@@ -82,8 +82,8 @@ function settle(all: readonly MemberView[], of: PartitionCounts): { final: Group
 }
 
 describe.each([rangeAssignor, cooperativeStickyAssignor])('$name', (assignor: Assignor) => {
-  test('each free partition is assigned to exactly one subscribed member, for any order of the members', () => {
-    fc.assert(
+  test('each free partition is assigned to exactly one subscribed member, for any order of the members', async () => {
+    await fc.assert(
       fc.property(members, counts, (all, of) => {
         const fresh = all.map((each) => ({ ...each, owned: [] }));
         const assignment = assignor.assign(fresh, of);
@@ -124,8 +124,8 @@ describe('range', () => {
 });
 
 describe('cooperative-sticky', () => {
-  test('no member has two partitions more than another that could read one of them', () => {
-    fc.assert(
+  test('no member has two partitions more than another that could read one of them', async () => {
+    await fc.assert(
       fc.property(members, counts, (all, of) => {
         const { final } = settle(all, of);
         expectWhole(final, all, of);
@@ -143,8 +143,8 @@ describe('cooperative-sticky', () => {
     );
   });
 
-  test('members with the same subscription have the same number of partitions, or one more', () => {
-    fc.assert(
+  test('members with the same subscription have the same number of partitions, or one more', async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 1, max: 9 }), counts, (size, of) => {
         const all = Array.from({ length: size }, (_, id) => member(`m${id}`, TOPICS));
         const sizes = [...cooperativeStickyAssignor.assign(all, of).values()].map(({ length }) => length);
@@ -153,8 +153,8 @@ describe('cooperative-sticky', () => {
     );
   });
 
-  test('no partition moves without a change', () => {
-    fc.assert(
+  test('no partition moves without a change', async () => {
+    await fc.assert(
       fc.property(members, counts, (all, of) => {
         const { final } = settle(all, of);
         const same = all.map((each) => ({ ...each, owned: final.get(each.memberId) ?? [], generation: 9 }));
@@ -163,8 +163,8 @@ describe('cooperative-sticky', () => {
     );
   });
 
-  test('when a member leaves, the others keep their partitions', () => {
-    fc.assert(
+  test('when a member leaves, the others keep their partitions', async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 2, max: 8 }), counts, (size, of) => {
         const all = Array.from({ length: size }, (_, id) => member(`m${id}`, TOPICS));
         const { final } = settle(all, of);
@@ -179,8 +179,8 @@ describe('cooperative-sticky', () => {
     );
   });
 
-  test('a new member gets exactly its share, in two steps', () => {
-    fc.assert(
+  test('a new member gets exactly its share, in two steps', async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 1, max: 8 }), counts, (size, of) => {
         const all = Array.from({ length: size }, (_, id) => member(`m${id}`, TOPICS));
         const { final } = settle(all, of);

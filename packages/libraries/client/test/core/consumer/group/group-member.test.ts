@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { PartitionName } from '../../../../src/core/base/partition-name.ts';
 import {
@@ -308,7 +308,7 @@ describe('heartbeats', () => {
   });
 });
 
-test('group member: after any events, it waits for an event that will come, or has ended', () => {
+test('group member: after any events, it waits for an event that will come, or has ended', async () => {
   const codes = ['REBALANCE_IN_PROGRESS', 'UNKNOWN_MEMBER_ID', 'ILLEGAL_GENERATION', 'NOT_COORDINATOR'] as const;
   const step = fc.oneof(
     fc.constantFrom('joined', 'unanswered', 'changed', 'tick', 'rejoin', 'stall', 'start', 'lost'),
@@ -316,7 +316,7 @@ test('group member: after any events, it waits for an event that will come, or h
     fc.record({ heard: fc.constantFrom(...codes, undefined) }),
     fc.record({ synced: fc.subarray([A, B, C]) }),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.boolean(), fc.array(step, { maxLength: 60 }), (isCooperative, steps) => {
       const driven = new Driven({ isCooperative });
       driven.start();
