@@ -111,7 +111,7 @@ describe.skipIf(installed.missing !== undefined)('Kafka Streams, one cluster', (
 });
 
 /**
- * Writes all inputs before an application starts. A task then merges its two topics by timestamp, so those of the right
+ * Writes all inputs before an application starts. A task then merges its two topics by timestamp, so those of one
  * side are odd. Records without a key are left out, because each producer chooses their partition freely.
  */
 async function writeInputs(): Promise<void> {
@@ -119,11 +119,12 @@ async function writeInputs(): Promise<void> {
   const sent = Object.entries(CASES).map(async ([name, each], seed) => {
     // From 0 on, time makes no jump. One would be in doubt, and more records would count than in Kafka Streams.
     const inputs = await inputsOf(each, each.isTimely === undefined ? seed : 2 * seed, CLUSTER_RECORDS);
+    const oddSide = each.isInOrder ? 'left' : 'right';
     await Promise.all(
       inputs
         .filter(({ key }) => key !== null)
         .map(({ side, key, value, timestamp }) =>
-          producer.send(`${name}-${side}`, { key, value, timestamp: timestamp + (side === 'right' ? 1 : 0) }),
+          producer.send(`${name}-${side}`, { key, value, timestamp: timestamp + (side === oddSide ? 1 : 0) }),
         ),
     );
   });

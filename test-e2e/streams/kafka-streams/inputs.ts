@@ -11,6 +11,8 @@ export interface Input {
 
 /** Times are multiples of this, so that many records lie exactly on the bounds of windows. */
 const TICK_MS = 10;
+/** Moldau also joins a row that is up to a second newer than its record. */
+const JOIN_TICK_MS = 2_000;
 const KEYS = ['a', 'b', 'c', 'é'];
 
 const STEP = fc.record({
@@ -31,7 +33,7 @@ export async function inputsOf({ isJoin, isTimely, isInOrder }: Case, seed: numb
   let nowMs = seed % 2 === 0 ? 0 : Date.UTC(2024, 0);
   const steps = await fc.sample(fc.noBias(STEP), { seed, numRuns: count });
   const inputs = steps.map(({ advanceTicks, delayTicks, ...record }) => {
-    nowMs += advanceTicks * TICK_MS;
+    nowMs += advanceTicks * (isInOrder ? JOIN_TICK_MS : TICK_MS);
     const delayMs = isTimely ? (delayTicks * TICK_MS) % GRACE_MS : delayTicks * TICK_MS;
     return { ...record, timestamp: isInOrder ? nowMs : Math.max(0, nowMs - delayMs) };
   });

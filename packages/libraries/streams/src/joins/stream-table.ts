@@ -1,13 +1,4 @@
-import {
-  checkSameBuilder,
-  EXPIRED,
-  extend,
-  type Flow,
-  isPresent,
-  labelOf,
-  NEWER,
-  type TableFlow,
-} from '../steps/flow.ts';
+import { checkSameBuilder, EXPIRED, extend, type Flow, isPresent, labelOf, type TableFlow } from '../steps/flow.ts';
 import { checkPlacement, partitionerTo } from '../steps/placement.ts';
 import type { GlobalTable } from '../steps/tables.ts';
 import { keepKeyed, keepValued, repartition } from '../steps/topics.ts';
@@ -57,8 +48,6 @@ export function joinStreamTable<K, L, R, Out>(
       (_value, rowKey) => rowKey,
       (rowKey: K, atMs) => {
         const row = read(rowKey, atMs);
-        // No row at that time may be right, so it is no letter. It may also come from clocks that differ.
-        if (row === NEWER && !joiners.left) task.ignore(name, 'late');
         return row === EXPIRED ? undefined : row.value;
       },
     );

@@ -34,7 +34,7 @@ export interface Placement {
 export interface TableFlow<K, V> extends Flow<K, V | null> {
   /**
    * Returns a function that reads the current value of a key. Its result is valid until the table changes. After
-   * `needHistory` it also reads the value as of a time, or returns {@link EXPIRED} or {@link NEWER}.
+   * `needHistory` it also reads the value as of a time, or returns {@link EXPIRED}.
    */
   lookup(task: TaskContext): (key: K, atMs?: number) => Stamped<V | null>;
   /** Asks for the rows that the records of a stream may still meet. A computed table has only its current ones. */
@@ -55,8 +55,6 @@ export interface JoiningStream {
 export const ABSENT: Stamped<null> = { value: null, timestamp: -1 };
 /** Stands for a row that the history no longer has, or that is still being computed. */
 export const EXPIRED: Stamped<null> = { value: null, timestamp: -1 };
-/** Stands for no row, if the key has got one since. */
-export const NEWER: Stamped<null> = { value: null, timestamp: -1 };
 
 /** A count needs no values, so they are neither encoded nor sent through its repartition topic. */
 export const PRESENCE: Codec<unknown> = { encode: () => NO_BYTES, decode: () => true };

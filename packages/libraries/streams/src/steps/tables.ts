@@ -15,7 +15,7 @@ import { keyValueSpec } from '../stores/readers.ts';
 import { StoreAccess } from '../stores/store-access.ts';
 import { HISTORY_LAYOUT, TableHistory } from '../stores/table-history.ts';
 import { decoderOf, encoderOf } from '../task/failure.ts';
-import { GRACE_MS_DEFAULT } from '../task/progress.ts';
+import { GRACE_MS_DEFAULT, SKEW_MS_MAX } from '../task/progress.ts';
 import { perTask, type TaskContext } from '../task/task-context.ts';
 import { plausibleMs } from '../time/plausible.ts';
 import { type FlowTime, heldTime } from '../topology/flow-time.ts';
@@ -30,7 +30,6 @@ import {
   type Flow,
   type JoiningStream,
   labelOf,
-  NEWER,
   requireCodec,
   type TableFlow,
 } from './flow.ts';
@@ -126,8 +125,9 @@ function pastRows<V>(
       const found = isCurrent ? undefined : history.at(row.storeKey, atMs, row.value !== null);
       if (found === 'unknown') return EXPIRED;
       if (atMs > row.joinedMs) row.joinedMs = atMs;
-      if (found !== undefined) return unstamp(found, decode);
-      return isCurrent ? row : row.value === null ? ABSENT : NEWER;
+      if (isCurrent) return row;
+      const next = found === undefined ? row : unstamp(found, decode);
+      return next.timestamp <= atMs + SKEW_MS_MAX ? next : ABSENT;
     },
     /** Must be called before the row changes. */
     note(row: CacheEntry<V>, next: V | null, timestamp: number): void {
@@ -180,7 +180,6 @@ export function tableView<K, V, R>(
       return (key, atMs) => {
         const row = read(key, atMs);
         if (row === EXPIRED) return EXPIRED;
-        if (row === NEWER) return NEWER;
         const result = apply(key, row.value);
         return result === null ? ABSENT : { value: result, timestamp: row.timestamp };
       };

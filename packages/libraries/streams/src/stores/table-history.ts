@@ -48,14 +48,14 @@ export class TableHistory {
   }
 
   /**
-   * Returns the stamped row that a key had at a time before that of its present row; undefined if it had none, and
-   * `unknown` if that is too long ago.
+   * Returns the stamped row that a key had at a time, or else its next one. Returns undefined if no such row has been
+   * replaced, and `unknown` if that time is too long ago.
    */
   at(key: Uint8Array, timeMs: number, hasRow: boolean): Uint8Array | undefined | 'unknown' {
     if (timeMs < this.#completeFrom.value || (hasRow && timeMs < this.#began.value)) return 'unknown';
     if (timeMs >= this.#newest.value) return undefined;
     const [first] = this.#endingAfter(key, timeMs);
-    return first !== undefined && numberAt(first.value, 0) <= timeMs ? first.value : undefined;
+    return first?.value;
   }
 
   /** Notes an update of a key. @param old the row that it replaces */

@@ -2,6 +2,8 @@
 export const QUIET_AFTER_MS = 5_000;
 /** It outlasts the retries of a producer, and small differences between clocks. Final results wait as long. */
 export const GRACE_MS_DEFAULT = 60_000;
+/** The clocks of two producers may differ by so much, so a row that is no further ahead may have come first. */
+export const SKEW_MS_MAX = 1_000;
 /** A record that is further ahead of the wall clock most likely has a wrong time. */
 export const FUTURE_MS_MAX = 86_400_000;
 

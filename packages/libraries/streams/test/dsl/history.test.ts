@@ -10,14 +10,16 @@ describe('a stream joins a table as of its own time', () => {
     await holds(events, (all) => {
       using driver = driverOf(joining);
       const updates: { key: string; value: string | null; timestamp: number }[] = [];
-      for (const [index, { isRight, restartsAfter, ...record }] of all.entries()) {
+      for (const [index, { isRight, restartsAfter, ...drawn }] of all.entries()) {
+        const record = { ...drawn, timestamp: 200 * drawn.timestamp };
         const { key, value, timestamp } = record;
         if (isRight) {
           const update = { ...record, value: index % 4 === 0 ? null : value };
           updates.push(update);
           driver.pipe(RIGHT, update);
         } else {
-          const row = updates.findLast((each) => each.key === key && each.timestamp <= timestamp)?.value ?? null;
+          const rowAt = (atMs: number) => updates.findLast((each) => each.key === key && each.timestamp <= atMs)?.value;
+          const row = [0, 200, 400, 600, 800, 1_000].map((ms) => rowAt(timestamp + ms)).find(Boolean) ?? null;
           driver.pipe(LEFT, record);
           expect(output(driver)).toBe(`${key}=${pair(value, row)}@${timestamp}`);
         }
@@ -33,7 +35,7 @@ describe('a stream joins a table as of its own time', () => {
         const view = it.table(RIGHT).mapValues((value) => value.toLowerCase());
         it.stream(LEFT).leftJoinTable(view, pair).to(OUT);
       },
-      'k=ax@15 k=b_@5',
+      'k=ax@15 k=bx@5',
     ],
     [
       'a count, which has only its current row',
@@ -120,10 +122,10 @@ describe('a stream joins a table as of its own time', () => {
     expect([output(driver), driver.dropped.late]).toEqual(['k=a_@1 k=c10450@10450000', 1]);
   });
 
-  test('an inner join counts a record that is older than the first row of its key', () => {
+  test('a key without a row takes its next one if that is at most a second newer, and a guest is not late', () => {
     using driver = driverOf((it) => it.stream(LEFT).joinTable(it.table(RIGHT), pair).to(OUT));
-    play(driver, '>k=X@50 k=a@20 j=b@20 k=c@60');
-    expect([output(driver), driver.dropped.late]).toEqual(['k=cX@60', 1]);
+    play(driver, '>k=X@1050 k=a@49 k=b@50 j=c@50 >k=Y@1060 k=d@1000 >k=-@2000 >k=Z@4000 k=e@2999 k=f@3000');
+    expect([output(driver), driver.dropped.late]).toEqual(['k=bX@50 k=dX@1000 k=fZ@3000', 0]);
   });
 
   test('only a joined table has a history', () => {

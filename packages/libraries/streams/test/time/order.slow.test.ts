@@ -190,6 +190,22 @@ describe('a stream joins a table on a cluster', () => {
     await until(on.values).toEqual(Array.from({ length: 20 }, (_, index) => `${index}${index}`));
   });
 
+  test('an order meets the row of its user, although that has a clock which is 30 ms ahead', async () => {
+    const on = await prepared();
+    const builder = streams();
+    builder.stream(WORDS).joinTable(builder.table(PRICES), pair).to(OUT);
+    const signUpAndOrder = async (key: string): Promise<void> => {
+      const timestamp = Date.now();
+      await on.producer.send(PRICES.name, { key, value: key, timestamp });
+      await on.producer.send(WORDS.name, { key, value: '+', timestamp: timestamp - 30 });
+    };
+    await signUpAndOrder('backlog');
+    const app = await on.run(builder);
+    await app.caughtUp();
+    await signUpAndOrder('live');
+    await until(on.values).toEqual(['+backlog', '+live']);
+  });
+
   test('a record from 2099 behind a repartition does not end the history', async () => {
     const on = await prepared();
     const builder = streams();

@@ -51,11 +51,21 @@ interface Batch {
   readonly inputs: readonly (Input & Update)[];
   /** The latest time of the input. Results that wait for a later time are not due. */
   readonly endMs: number;
+  /** Whether a record was joined before a newer row was sent. Both are given by their values. */
+  readonly cameFirst: (record: string, row: string) => boolean;
 }
 
+/** As the manual states it: a key without a row takes its next one, if that is at most so much newer. */
+const SKEW_MS = 1_000;
+
 /** Returns the records or the updates of rows. @param inputs in the order in which they were appended */
-export function batchResults(plan: Plan, inputs: readonly Input[]): Output[] {
-  const batch = { inputs: merged(inputs), endMs: Math.max(...inputs.map((it) => (it.isAhead ? 0 : it.timeMs))) };
+export function batchResults(
+  plan: Plan,
+  inputs: readonly Input[],
+  cameFirst: Batch['cameFirst'] = () => false,
+): Output[] {
+  const endMs = Math.max(...inputs.map((it) => (it.isAhead ? 0 : it.timeMs)));
+  const batch = { inputs: merged(inputs), endMs, cameFirst };
   if ('records' in plan) return stream(plan.records, batch);
   return plan.rows.step === 'windows' ? windows(plan.rows, batch) : table(plan.rows, batch);
 }
@@ -101,13 +111,9 @@ function stream(plan: StreamPlan, batch: Batch): Event[] {
       return windows(plan.windows, batch).filter(({ endMs }) => endMs < batch.endMs);
     case 'joinTable':
     case 'joinGlobal': {
-      const updates = table(plan.step === 'joinTable' ? plan.table : { step: 'table', topic: plan.topic }, batch);
+      const rowOf = plan.step === 'joinTable' ? lookup(plan.table, batch) : globalLookup(plan.topic, batch);
       return stream(plan.of, batch).flatMap((event) => {
-        const key = plan.step === 'joinTable' ? event.key : keyOf(event.value, 0);
-        const isKnown = (update: Update): boolean =>
-          plan.step === 'joinGlobal' ||
-          (plan.table.step === 'fold' ? update.rank <= event.rank : update.timeMs <= event.timeMs);
-        const row = updates.findLast((update) => update.key === key && isKnown(update))?.value ?? null;
+        const row = rowOf(event);
         return row === null && !plan.isLeft ? [] : { ...event, value: paired(event.value, row) };
       });
     }
@@ -118,6 +124,36 @@ function stream(plan: StreamPlan, batch: Batch): Event[] {
         stateless(plan.step, event, plan.salt).map(([key, value]) => ({ ...event, key, value })),
       );
   }
+}
+
+/** Returns a function that finds the row which a record meets. */
+function lookup(plan: TablePlan, batch: Batch): (event: Event) => string | null {
+  if (plan.step === 'filterRows' || plan.step === 'mapRows') {
+    const rowOf = lookup(plan.table, batch);
+    return (event) => viewed(plan, rowOf(event));
+  }
+  const byKey = Map.groupBy(table(plan, batch), ({ key }) => key);
+  return ({ key, value, timeMs, rank }) => {
+    const updates = byKey.get(key) ?? [];
+    if (plan.step === 'fold') return updates.findLast((update) => update.rank <= rank)?.value ?? null;
+    const row = updates.findLast((update) => update.timeMs <= timeMs)?.value;
+    const next = updates.find((it) => it.value !== null && it.timeMs > timeMs && it.timeMs <= timeMs + SKEW_MS)?.value;
+    return row ?? (next && !batch.cameFirst(value, next) ? next : null);
+  };
+}
+
+function globalLookup(topic: string, batch: Batch): (event: Event) => string | null {
+  const rows = lastRows(table({ step: 'table', topic }, batch));
+  return ({ value }) => rows.get(keyOf(value, 0)) ?? null;
+}
+
+function viewed(
+  { step, salt }: Extract<TablePlan, { step: 'filterRows' | 'mapRows' }>,
+  row: string | null,
+): string | null {
+  if (row === null) return null;
+  if (step === 'mapRows') return marked(row);
+  return keeps(row, salt) ? row : null;
 }
 
 function stateless(step: StatelessStep, { key, value }: Event, salt: number): [string, string][] {
@@ -176,11 +212,8 @@ function table(plan: TablePlan, batch: Batch): Update[] {
         events.map((event, index) => ({ ...event, ...folded(plan.fold, events.slice(0, index + 1)) })),
       );
     case 'filterRows':
-      return table(plan.table, batch).map((row) =>
-        row.value === null || keeps(row.value, plan.salt) ? row : { ...row, value: null },
-      );
     case 'mapRows':
-      return table(plan.table, batch).map((row) => ({ ...row, value: row.value && marked(row.value) }));
+      return table(plan.table, batch).map((row) => ({ ...row, value: viewed(plan, row.value) }));
     case 'regroup': {
       const groups = Map.groupBy(rowsOf(plan.table).values(), (value) => keyOf(value, plan.salt));
       return [...groups].map(([key, values]) => finalRow(key, aggregateOf(plan.fold, values)));

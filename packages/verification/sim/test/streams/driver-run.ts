@@ -1,7 +1,7 @@
 import { utf8Decode } from '@moldau/base';
 import { WALL_ORIGIN_MS } from '@moldau/sim-host';
 import { TestDriver, TopologyError } from '@moldau/streams';
-import { merged } from './batch-model.ts';
+import { type Input, merged } from './batch-model.ts';
 import type { Case } from './cases.ts';
 import { builderOf, OUTPUT, textTopic } from './topology.ts';
 import type { Outcome } from './verdict.ts';
@@ -14,7 +14,9 @@ export function runInDriver(of: Case): Outcome {
       if (action.act === 'close' || action.act === 'kill') driver.restart();
       else if (action.act === 'wait' || action.act === 'skip time') driver.advanceWallClock(Math.ceil(action.ms));
       else if (action.act === 'send') {
-        for (const { topic, key, value, partition, timeMs } of of.isLive ? action.inputs : merged(action.inputs)) {
+        for (const { topic, key, value, partition, timeMs } of of.isLive
+          ? action.inputs
+          : asBacklog(of, action.inputs)) {
           const hasTimeInValue = of.sources.some((source) => source.topic === topic && source.hasTimeInValue);
           driver.pipe(textTopic(topic), { key, value, partition, timestamp: hasTimeInValue ? undefined : timeMs });
         }
@@ -29,4 +31,11 @@ export function runInDriver(of: Case): Outcome {
     .map(({ key, value, timestamp }) => ({ key: key ?? '', value, timeMs: timestamp }));
   const letters = driver.deadLetters.map(({ value }) => (value === null ? '' : utf8Decode(value)));
   return { outputs, letters, stops: [], forgotten: [] };
+}
+
+/** A cluster reads a joined table ahead. */
+function asBacklog({ sources }: Case, inputs: readonly Input[]): Input[] {
+  const isAhead = ({ topic, isJoined }: Input): boolean =>
+    isJoined === true && sources.some((source) => source.topic === topic && source.role === 'table');
+  return merged(inputs).toSorted((left, right) => Number(isAhead(right)) - Number(isAhead(left)));
 }

@@ -24,7 +24,7 @@ export function faultOf(of: Case, { outputs, letters, stops, forgotten }: Outcom
   }
   const dead = new Set<Input>();
   for (const letter of letters) {
-    const input = of.inputs.find(({ value }) => value === /[a-z]\d+/.exec(letter)?.[0]);
+    const input = of.inputs.find(({ value }) => value === inputIn(letter));
     if (input === undefined) return `the dead letter ${JSON.stringify(letter)} is no input`;
     if (dead.has(input)) return `${input.value} is a dead letter twice`;
     if (!mayBeDead(of, input)) return `${input.value} is a dead letter, and not later than the grace`;
@@ -37,7 +37,26 @@ export function faultOf(of: Case, { outputs, letters, stops, forgotten }: Outcom
     'records' in of.plan
       ? all.map(({ key, value, timeMs }) => `${key} = ${value}${at(timeMs)}`)
       : [...lastRows(all)].map(([key, value]) => `${key} = ${value}`);
-  return firstDifference(certain(of, lines(batchResults(of.plan, counted))), certain(of, lines(outputs)));
+  const expected = batchResults(of.plan, counted, (record, row) => cameFirst(of, outputs, { record, row }));
+  return firstDifference(certain(of, lines(expected)), certain(of, lines(outputs)));
+}
+
+/** Returns the value of the input that a value was made of. */
+function inputIn(value: string): string | undefined {
+  return /[a-z]\d+/.exec(value)?.[0];
+}
+
+/** No join waits for a row that is newer than its record and is sent after it. Only the results tell if it was there. */
+function cameFirst(
+  { script }: Case,
+  outputs: readonly Output[],
+  { record, row }: { record: string; row: string },
+): boolean {
+  const turnOf = (input: string | undefined): number =>
+    script.findIndex((action) => action.act === 'send' && action.inputs.some(({ value }) => value === input));
+  if (turnOf(row) <= turnOf(inputIn(record))) return false;
+  const pair = new RegExp(`${record}\\+${row}\\b`);
+  return !outputs.some(({ value }) => pair.test(value ?? ''));
 }
 
 /** Nobody knows yet which row a table will have at a time that is far ahead. */
