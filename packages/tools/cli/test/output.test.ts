@@ -173,6 +173,14 @@ describe('progress', () => {
     ]);
     expect(text).toBe('2,000 records, 200/s\n25 %, 6,000 records, 200/s, 90 s left\n');
   });
+
+  test('no terminal: a command that is done at its first line prints none', () => {
+    const text = said(false, [
+      [5_000, { count: 1, share: 0.5 }],
+      [10_500, { count: 2, share: 1 }],
+    ]);
+    expect(text).toBe('');
+  });
 });
 
 describe('input', () => {

@@ -46,6 +46,8 @@ export class Progress {
   update({ count, share, text: given }: ProgressState): void {
     const nowMs = this.#nowMs();
     if (nowMs < this.#nextAtMs || (given === undefined && count === this.#shownCount)) return;
+    // The command has only waited, and its result follows at once.
+    if (share === 1 && this.#shownCount === 0 && given === undefined) return;
     this.#shownCount = count;
     const text = given ?? this.#text({ count, share }, nowMs - this.#startedAtMs);
     if (this.#stderr.isTTY === true) {
