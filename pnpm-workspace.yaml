@@ -1,5 +1,4 @@
 packages:
-  - node
   - packages/*/*
   - scripts
   - test-e2e
@@ -67,15 +66,11 @@ ignoreScripts: true
 # Links in node_modules/.bin, not shells: npm puts that folder first on PATH, and a shell between npm and Node swallows
 # signals.
 preferSymlinkedExecutables: true
-# pnpm leaves out native packages whose `engines` exclude this version. They run on the pinned Node, not on the host's.
-nodeVersion: 24.24.0
+# pnpm leaves out native packages whose `engines` exclude this version, whichever Node runs pnpm itself.
+nodeVersion: 26.15.1
 # The root's package.json lists only what an installed Moldau needs, because npm reads it in an install from git. So
-# these are linked into the root's node_modules: the pinned Node, the tools, and the packages for programs of users.
+# these are linked into the root's node_modules: the tools, and the packages for programs of users.
 publicHoistPattern:
-  - node-bin-darwin-*
-  - node-darwin-*
-  - node-linux-*
-  - node-win-*
   - "@biomejs/biome"
   - "@moldau/*"
   - "@types/node"

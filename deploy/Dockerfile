@@ -1,6 +1,6 @@
 # In the root of a checkout: docker build -f deploy/Dockerfile -t moldau .
 # docs/guide/containers.md says what BASE must contain, and how to build for amd64 and arm64, or without a registry.
-ARG BASE=node:24-bookworm-slim
+ARG BASE=node:26-bookworm-slim
 
 # Collects the files of the image. Its tools and caches stay behind. It runs on the platform of the image, for tini.
 FROM ${BASE} AS files

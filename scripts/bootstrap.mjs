@@ -1,15 +1,15 @@
 /**
- * Entry point of a checkout: plain JavaScript for any Node >= 20, which runs before anything is installed.
+ * Entry point of a checkout: plain JavaScript, which runs before anything is installed, and can refuse an old Node.
  *
  *   node scripts/bootstrap.mjs COMMAND [ARGS]
  *
- * It installs the packages of pnpm-lock.yaml if node_modules does not match it, selects a Node that runs TypeScript,
- * and starts that directly: npm, npx and the shell scripts in node_modules/.bin cost a second each and swallow signals.
+ * It installs the packages of pnpm-lock.yaml if node_modules does not match it, and starts Node directly: npm, npx and
+ * the shell scripts in node_modules/.bin cost a second each and swallow signals.
  *
  * The command `prepare` only builds lib/. A package manager runs it in an install from git.
  *
  * State files in the checkout:
- * - node_modules/.moldau-installed {lockfile, node, scope, host}: the install is complete, and the binary `node` has run once.
+ * - node_modules/.moldau-installed {lockfile, scope, host}: the install is complete.
  * - node_modules/.moldau-installing: an install did not finish. The next one deletes node_modules first.
  * - site/node_modules/.moldau-installed {lockfile, host}: the tools of the site are installed. Only `docs` needs them.
  * - .install-lock {pid, installer, host}: the running install or build, which touches the file regularly.
@@ -23,15 +23,9 @@ import path from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { BUILDS, hashSources, isBuilt, markBuilt, packageFolders, stampCommit } from './start/builds.mjs';
-import { NODE_BINARY, NODE_PACKAGE, whyNodeFails, whyNoPinnedNode } from './start/pinned-node.mjs';
-import { hostHas, onSignals, packageManagerCommand, servingEnvironment, start } from './start/start.mjs';
+import { onSignals, packageManagerCommand, servingEnvironment, start, whyNodeIsRefused } from './start/start.mjs';
 
 const PNPM_VERSION = '10.34.9';
-/**
- * The oldest Node that runs the sources, which need `import.meta.main`. On Windows, `rmSync` and `cpSync` of versions
- * before 24.15 can crash, or do nothing, if a path has accents. This file runs on those too, so it uses neither.
- */
-const NODE_MIN = process.platform === 'win32' ? '24.15' : '24.2';
 /** A lock that was not touched for this long, while this process watched it, belongs to a dead process. */
 const LOCK_SILENT_MS_MAX = 15_000;
 const LOCK_TOUCH_MS = 2_000;
@@ -49,7 +43,6 @@ const installingFile = path.join(modules, '.moldau-installing');
 /** npm writes this file. It installs the root's dependencies before it runs `prepare`. */
 const npmFile = path.join(modules, '.package-lock.json');
 const lockFile = path.join(root, '.install-lock');
-const pinnedNode = path.join(modules, NODE_PACKAGE, NODE_BINARY);
 const windows = process.platform === 'win32';
 /** What an install is valid for. It has the native packages of one platform, and on Windows its links are absolute. */
 const host = [process.platform, process.arch, ...(windows ? [root] : [])].join(' ');
@@ -76,12 +69,15 @@ const COMMANDS = {
   program: [],
 };
 
-/** Options of NODE_OPTIONS with the same meaning for every Node. Other options often load a hook of another tool. */
+/** Options of NODE_OPTIONS that the command keeps. Other options often load a hook of another tool. */
 const NODE_OPTIONS_KEPT =
   /^--(max-old-space-size|max-semi-space-size|v8-pool-size|stack-trace-limit|inspect|trace-|report-|heap|cpu-prof|use-|dns-result-order|no-deprecation|no-warnings|enable-source-maps)/;
 
 /** Options that a package manager passes to its scripts, and that would make npx or pnpm install something else. */
 const CALLER_OPTIONS = /^npm_config_(force|global|location|package|call|omit|include|production)$/i;
+
+/** The options with which pnpm adds only the bundler and Preact to the root's packages. */
+const BUILD_FILTERS = ['--prod', '--filter=@moldau/scripts', '--filter=@moldau/console-ui'];
 
 /** A failure that is reported to the user without a stack. */
 class BootstrapError extends Error {}
@@ -91,6 +87,8 @@ const say = (line) => process.stderr.write(`moldau: ${line}\n`);
 /** Runs one command to its end and returns the exit code for this process. */
 export async function run([command, ...args]) {
   try {
+    const refusal = whyNodeIsRefused();
+    if (refusal !== undefined) throw new BootstrapError(refusal);
     if (command === 'prepare') {
       if (isLinkedByNpx()) return 0;
       await ensureBuilt(BUILDS.lib, () => ensureInstalled(hasTools() ? 'all' : 'build'));
@@ -102,10 +100,10 @@ export async function run([command, ...args]) {
       throw new BootstrapError(`usage: node scripts/bootstrap.mjs ${commands} [arguments]`);
     }
     const what = command === 'program' ? programOf(args) : ownFile(command, args);
-    const node = await ensureInstalled('all');
+    await ensureInstalled('all');
     if (command === 'docs') await ensureSiteTools();
-    if (mayServePages(command, args)) await ensureBuilt(BUILDS.pages, () => node);
-    return await startCommand(node, what, command);
+    if (mayServePages(command, args)) await ensureBuilt(BUILDS.pages);
+    return await startCommand(what, command);
   } catch (error) {
     if (!(error instanceof BootstrapError)) throw error;
     say(error.message);
@@ -132,16 +130,16 @@ function mayServePages(command, args) {
   return args.includes('console') || (args.includes('dev') && args.includes('up'));
 }
 
-/** Runs a build unless it matches the sources. `getNode` is called only if it must run, so it may install. */
-export async function ensureBuilt(build, getNode) {
+/** Runs a build unless it matches the sources. `prepare` is called only if it must run, so it may install. */
+export async function ensureBuilt(build, prepare) {
   const sources = hashSources(root);
   if (isBuilt(root, build, sources)) return;
-  const node = await getNode();
+  await prepare?.();
   const release = await lockInstall();
   try {
     if (isBuilt(root, build, sources)) return;
     // Its output goes to stderr, because stdout belongs to the command that follows.
-    const code = await start(node, [path.join(root, build.script)], {
+    const code = await start([path.join(root, build.script)], {
       env: childEnvironment(),
       stdio: ['ignore', 2, 2],
     });
@@ -177,25 +175,19 @@ function typedIn() {
   return process.env.npm_execpath === undefined ? process.cwd() : (process.env.INIT_CWD ?? process.cwd());
 }
 
-/** Installs packages of the lockfile: `all`, or those that the `build` needs. Returns the Node to use. */
+/** Installs packages of the lockfile: `all`, or those that the `build` needs. */
 async function ensureInstalled(scope) {
   const lockfile = hashLockfile(root);
-  const before = installedNode(lockfile, scope);
-  if (before) return before;
-  rejectHopelessPlatform();
+  if (isInstalled(lockfile, scope)) return;
   const release = await lockInstall();
   try {
-    const meanwhile = installedNode(lockfile, scope);
-    if (meanwhile) return meanwhile;
+    if (isInstalled(lockfile, scope)) return;
     const startedAt = performance.now();
     await install(scope);
-    await unlinkPinnedNode();
-    const node = pickNode();
     if (scope === 'all') linkCommand();
-    fs.writeFileSync(installedFile, JSON.stringify({ lockfile, node, scope, host }));
+    fs.writeFileSync(installedFile, JSON.stringify({ lockfile, scope, host }));
     await rm(installingFile, { force: true });
     say(`installed in ${((performance.now() - startedAt) / 1000).toFixed(1)} s`);
-    return node;
   } finally {
     await release();
   }
@@ -206,11 +198,11 @@ async function ensureSiteTools() {
   const folder = path.join(root, 'site');
   const stampFile = path.join(folder, 'node_modules', path.basename(installedFile));
   const stamp = JSON.stringify({ lockfile: hashLockfile(folder), host });
-  const isInstalled = () => JSON.stringify(readJson(stampFile)) === stamp;
-  if (isInstalled()) return;
+  const hasStamp = () => JSON.stringify(readJson(stampFile)) === stamp;
+  if (hasStamp()) return;
   const release = await lockInstall();
   try {
-    if (isInstalled()) return;
+    if (hasStamp()) return;
     await rm(path.dirname(stampFile), { recursive: true, force: true, maxRetries: 3 });
     await runPnpm('the tools of the site', folder, []);
     fs.writeFileSync(stampFile, stamp);
@@ -225,61 +217,16 @@ function hashLockfile(folder) {
     .digest('hex');
 }
 
-/**
- * Returns the Node of a complete install for this lockfile. If the host has another Node than then, it is checked
- * again.
- */
-function installedNode(lockfile, scope) {
+/** Whether there is a complete install of this lockfile, with at least this scope. */
+function isInstalled(lockfile, scope) {
   const stamp = readJson(installedFile);
-  if (stamp?.lockfile !== lockfile || fs.existsSync(installingFile) || fs.existsSync(npmFile)) return undefined;
-  if (isForAnotherHost(stamp) || (stamp.scope === 'build' && scope === 'all')) return undefined;
-  const usable = stamp.node === process.execPath ? hostIsNewEnough() : fs.existsSync(stamp.node);
-  return usable ? stamp.node : undefined;
+  if (stamp?.lockfile !== lockfile || fs.existsSync(installingFile) || fs.existsSync(npmFile)) return false;
+  return !isForAnotherHost(stamp) && (stamp.scope !== 'build' || scope === 'build');
 }
 
 /** Whether the install was made elsewhere, as when Windows and WSL share a checkout. */
 function isForAnotherHost(stamp) {
   return stamp?.host !== undefined && stamp.host !== host;
-}
-
-/** npm puts node_modules/.bin first on PATH, so the running Node may be the pinned one and not the host's. */
-function runsOnPinnedNode() {
-  return process.execPath.startsWith(modules + path.sep);
-}
-
-function hostIsNewEnough() {
-  return hostHas(NODE_MIN) && !runsOnPinnedNode();
-}
-
-function rejectHopelessPlatform() {
-  const { optionalDependencies = {} } = readJson(path.join(root, 'node', 'package.json')) ?? {};
-  const why = hostIsNewEnough() ? undefined : whyNoPinnedNode(Object.keys(optionalDependencies));
-  if (why === undefined) return;
-  throw new BootstrapError(
-    `Node ${process.versions.node} is too old, and ${why}. ` +
-      `Install Node ${NODE_MIN} or newer and run the command again.`,
-  );
-}
-
-/** Returns the host's Node if it is new enough, else the pinned one. Either has been started successfully. */
-function pickNode() {
-  if (hostIsNewEnough()) return process.execPath;
-  const why = whyNodeFails(pinnedNode);
-  if (why === undefined) return pinnedNode;
-  throw new BootstrapError(
-    `the pinned Node does not run here (${pinnedNode}: ${why}). Install Node ${NODE_MIN} or newer and try again.`,
-  );
-}
-
-/**
- * Takes the pinned Node off npm's PATH where it would break the next command: if it does not run, as on Alpine, and on
- * Windows, where the next install could not replace a running program.
- */
-async function unlinkPinnedNode() {
-  if (runsOnPinnedNode() || (!windows && whyNodeFails(pinnedNode) === undefined)) return;
-  for (const name of ['node', 'node.cmd', 'node.exe', 'node.ps1']) {
-    await rm(path.join(modules, '.bin', name), { force: true });
-  }
 }
 
 /** Makes `npx moldau` run this checkout from every folder in it, and never a foreign package with that name. */
@@ -336,7 +283,7 @@ async function install(scope) {
   fs.mkdirSync(modules, { recursive: true });
   await rm(installedFile, { force: true });
   fs.writeFileSync(installingFile, '');
-  await runPnpm('dependencies', root, scope === 'build' ? buildFilters() : []);
+  await runPnpm('dependencies', root, scope === 'build' ? BUILD_FILTERS : []);
 }
 
 /** Installs the lockfile of a folder with the host's pnpm, or with ours through npx. */
@@ -359,12 +306,6 @@ async function runPnpm(what, folder, filters) {
     throw new BootstrapError('neither pnpm 10 nor npx is on PATH. Install Node.js with npm and try again.');
   }
   if (code !== 0) throw new BootstrapError(whyInstallFailed(error, code, signal, tail));
-}
-
-/** Returns the options with which pnpm adds only the bundler, Preact and perhaps a Node to the root's packages. */
-function buildFilters() {
-  const names = ['scripts', 'console-ui', ...(hostIsNewEnough() ? [] : ['node'])];
-  return ['--prod', ...names.map((name) => `--filter=@moldau/${name}`)];
 }
 
 /**
@@ -426,19 +367,19 @@ function whyInstallFailed(error, code, signal, tail) {
 }
 
 async function removeModules() {
-  for (const folder of ['.', 'node', 'scripts', 'test-e2e', ...packageFolders(root)]) {
+  for (const folder of ['.', 'scripts', 'test-e2e', ...packageFolders(root)]) {
     await rm(path.join(root, folder, 'node_modules'), { recursive: true, force: true, maxRetries: 3 });
   }
 }
 
 /** Runs the command in this terminal. Resolves with its exit code. */
-async function startCommand(node, args, command) {
+async function startCommand(args, command) {
   const env = childEnvironment();
   const cwd = command === 'program' ? typedIn() : process.cwd();
   try {
-    return await start(node, args, { env: command === 'moldau' ? servingEnvironment(env) : env, cwd });
+    return await start(args, { env: command === 'moldau' ? servingEnvironment(env) : env, cwd });
   } catch (error) {
-    throw new BootstrapError(`cannot start ${node}: ${error.message}`);
+    throw new BootstrapError(`cannot start ${process.execPath}: ${error.message}`);
   }
 }
 
@@ -490,6 +431,7 @@ function tryCreate(file, text) {
   }
 }
 
+// An old Node has no `import.meta.main`, and would end without its message.
 if (process.argv[1] && fs.realpathSync(process.argv[1]) === fileURLToPath(import.meta.url)) {
   process.exitCode = await run(process.argv.slice(2));
 }

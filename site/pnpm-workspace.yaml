@@ -2,4 +2,4 @@
 # The settings are those of the root, where their reasons are.
 minimumReleaseAge: 10080
 ignoreScripts: true
-nodeVersion: 24.24.0
+nodeVersion: 26.15.1

@@ -20,7 +20,7 @@ jobs:
       minutes: 90
       downloads: ci
 
-  # Fails on a dead link. On Node 20, the oldest that a checkout supports.
+  # Fails on a dead link.
   site:
     runs-on: ubuntu-24.04
     timeout-minutes: 20
@@ -30,5 +30,5 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v6
         with:
-          node-version: 20
+          node-version: 26
       - run: npm run docs

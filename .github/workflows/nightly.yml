@@ -22,7 +22,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v6
         with:
-          node-version: 24
+          node-version: 26
       - id: list
         run: node -p '"names=" + JSON.stringify(require("./scripts/run-tests/nightly-parts.ts").HOSTED_PART_NAMES)' >>"$GITHUB_OUTPUT"
 

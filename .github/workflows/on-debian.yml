@@ -26,7 +26,7 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: ${{ inputs.minutes }}
     container:
-      image: node:24-bookworm
+      image: node:26-bookworm
       # Tests create namespaces and mounts, and start a Docker engine of their own. The init process reaps the orphans
       # of the processes that they kill.
       options: --privileged --init

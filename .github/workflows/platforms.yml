@@ -40,10 +40,9 @@ jobs:
           path: Vltava teče
           persist-credentials: false
 
-      # This Node is too old for the sources, so the checkout must use the pinned one.
       - uses: actions/setup-node@v6
         with:
-          node-version: 22
+          node-version: 26
 
       - run: npm test
       - run: npx moldau version

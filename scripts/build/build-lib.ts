@@ -10,7 +10,7 @@
  * - moldau.js: the command; the code of its subcommands is loaded when they run
  * - main.js: one node, as the supervisor starts it
  * - console/: the pages of the console
- * - node-check.js: the first import of each library; pinned-node.json: what `moldau` fetches on an old Node
+ * - node-check.js: the first import of each library
  * - .commit: the commit, for `moldau version`. It is added after the build, so that equal sources give equal code
  * - base, core, ...: shared code
  *
@@ -27,9 +27,8 @@ import { buildConsole } from './build-console.ts';
 import { BUILT_IN_PACKAGES, licenseFile, requireAsImport } from './built-in-packages.ts';
 import { packageAliases } from './packages.ts';
 
-/** The oldest Node that runs the built code. package.json has the oldest one for the command, which fetches a newer. */
-export const NODE_MIN = '22.12';
-const TARGET = `node${NODE_MIN}`;
+/** Node parses all imported files before it runs the first. With newer syntax, an old one would not reach node-check.js. */
+const TARGET = 'es2024';
 const LIB: string = path.join(root, 'lib');
 const MANIFEST: string = path.join(root, 'package.json');
 
@@ -237,7 +236,7 @@ function moduleOf(id: string): string {
 
 export async function buildLib(maps: Maps): Promise<Built> {
   const pages = [...(await buildConsole())].map(([name, content]) => [`console/${name}`, content] as const);
-  const data = { files: new Map([...dataFiles(), ...pages, ['pinned-node.json', pinnedNodes()]]), dependencies: {} };
+  const data = { files: new Map([...dataFiles(), ...pages]), dependencies: {} };
   const programs = await buildPrograms({ ...COMMAND, ...TESTING, ...CONNECT, ...CONNECTORS, ...TASK_THREAD }, maps);
   const types = await Promise.all([TESTING, CONNECT, CONNECTORS].map((input) => buildTypes(input)));
   const libraries = await Promise.all([
@@ -330,18 +329,6 @@ function catalog(): ReadonlyMap<string, string> {
   return new Map([...lines.matchAll(/^ {2}"?([^":]+)"?: (.+)$/gm)].map(([, name = '', range = '']) => [name, range]));
 }
 
-/** Returns JSON with the version and the checksum of each package of the pinned Node, from the lockfile. */
-function pinnedNodes(): string {
-  const versions: Record<string, string> = JSON.parse(read('node/package.json')).optionalDependencies;
-  const lockfile = read('pnpm-lock.yaml');
-  const pins = Object.entries(versions).map(([name, version]) => {
-    const [, integrity] = RegExp(`^ {2}${name}@${version}:\\s+resolution: {integrity: (.+)}`, 'm').exec(lockfile) ?? [];
-    if (integrity === undefined) throw new Error(`pnpm-lock.yaml has no checksum of ${name}@${version}`);
-    return [name, { version, integrity }];
-  });
-  return JSON.stringify(Object.fromEntries(pins));
-}
-
 /** Returns the text of a file of the checkout. */
 export function read(file: string): string {
   return readFileSync(path.join(root, file), 'utf8');
@@ -372,6 +359,7 @@ function merge(parts: readonly Built[]): Built {
 export interface Manifest {
   readonly version: string;
   readonly license: string;
+  readonly engines: { readonly node: string };
   readonly files: readonly string[];
   readonly dependencies?: Readonly<Record<string, string>>;
 }

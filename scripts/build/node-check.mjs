@@ -1,8 +1,8 @@
 /**
- * The first import of each built library. It warns on a Node that is too old. It does not throw, because programs with
- * the client can run on Node 20. It imports nothing, so that it is also valid as CommonJS.
+ * The first import of each built library. It refuses a Node that is too old. Bun and Deno report a version of Node that
+ * says little about their features. It imports nothing, so that it is also valid as CommonJS.
  */
-const [major, minor] = process.versions.node.split('.').map(Number);
-if (major < 22 || (major === 22 && minor < 12)) {
-  process.emitWarning(`the libraries of Moldau need Node 22.12 or newer, and this is ${process.versions.node}`);
+const { node, bun, deno } = process.versions;
+if (bun === undefined && deno === undefined && Number.parseInt(node, 10) < 26) {
+  throw new Error(`Node ${node} is too old for the libraries of Moldau: install Node 26 or newer`);
 }

@@ -17,7 +17,6 @@ import {
   buildLib,
   buildStreams,
   conditionsOf,
-  NODE_MIN,
   read,
   readManifest,
   writeFiles,
@@ -98,7 +97,7 @@ function library(
     readonly entries?: typeof TESTING_ENTRIES;
   },
 ): Built['files'] {
-  const { version, license } = readManifest();
+  const { version, license, engines } = readManifest();
   const manifest = {
     name: `@moldau/${name}`,
     version,
@@ -109,7 +108,7 @@ function library(
     types: `./${name}.d.ts`,
     exports: { '.': conditionsOf(name, '.'), './package.json': './package.json' },
     ...entries,
-    engines: { node: `>=${NODE_MIN}` },
+    engines,
     dependencies,
     ...(optional !== undefined && { optionalDependencies: { [optional]: readManifest().dependencies?.[optional] } }),
     // An installer would fetch a missing peer from its registry, where a package of that name is not ours.

@@ -53,7 +53,7 @@ export const SYSTEM_PACKAGES_FLAG = '--install-system-packages';
 export function installNotice(mayInstallSystemPackages: boolean): string {
   const system = 'docker.io and iproute2 of Debian, if they are missing and this is root';
   return `The tests download what they need once, into ~/.cache/moldau/downloads or TEST_DOWNLOADS_DIR:
-  npm          Kafka clients, NestJS, package managers, bundlers, Jest, Bun, Deno, versions of Node,
+  npm          Kafka clients, NestJS, package managers, bundlers, Jest, Bun, Deno, builds of Node,
                the dependencies of five old versions of Moldau
   PyPI         Kafka clients, pyarrow, fastavro, kubernetes-validate
   Maven        Apache Kafka, Keycloak

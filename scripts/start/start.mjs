@@ -8,7 +8,19 @@ import os from 'node:os';
  */
 const PARENT_POLL_MS = 100;
 
+const NODE_MAJOR_MIN = 26;
+
 const windows = process.platform === 'win32';
+
+/** Returns the message for a Node that is too old, or undefined. It has the path, because a machine may have several. */
+export function whyNodeIsRefused() {
+  const version = process.versions.node;
+  if (Number.parseInt(version, 10) >= NODE_MAJOR_MIN) return undefined;
+  // npm puts node_modules/.bin first on PATH, where a Node hides that of the machine.
+  const [, modules] = /^(.*?[\\/]node_modules)[\\/]\.pnpm[\\/]/.exec(process.execPath) ?? [];
+  const remedy = `install Node ${NODE_MAJOR_MIN} or newer${modules === undefined ? '' : `, and delete ${modules}`}`;
+  return `Node ${version} (${process.execPath}) is too old: ${remedy}`;
+}
 
 /**
  * Returns the environment of a process that may run a node. Node reads these variables at its start. Values of the user
@@ -16,7 +28,7 @@ const windows = process.platform === 'win32';
  */
 export function servingEnvironment(env) {
   // V8's four background threads would take the event loop's core in a full garbage collection. 0 leaves one core free.
-  const threads = os.availableParallelism?.() <= 4 && '--v8-pool-size=0';
+  const threads = os.availableParallelism() <= 4 && '--v8-pool-size=0';
   return {
     ...env,
     // With the default pool, four busy threads can delay a flush for seconds.
@@ -27,7 +39,7 @@ export function servingEnvironment(env) {
 }
 
 /** Runs Node in this terminal and forwards signals. Resolves with the exit code when it has ended. */
-export async function start(node, args, options) {
+export async function start(args, options) {
   // The child starts last. A signal right after its start would otherwise end only this process.
   const unhook = onSignals((signal) => {
     // On Windows every signal comes from the console, which also tells the child. `kill` would end it without its handlers.
@@ -38,7 +50,7 @@ export async function start(node, args, options) {
     child.kill(signal);
   });
   const unwatch = onParentGone(() => child.kill('SIGTERM'));
-  const child = spawn(node, args, { stdio: 'inherit', ...options });
+  const child = spawn(process.execPath, args, { stdio: 'inherit', ...options });
   return await new Promise((resolve, reject) => {
     child.on('error', reject);
     child.on('exit', (code, signal) => {
@@ -81,11 +93,4 @@ export function onSignals(handle) {
   return () => {
     for (const signal of signals) process.off(signal, handle);
   };
-}
-
-/** Whether the running Node has at least this version, such as `22.12`. */
-export function hostHas(version) {
-  const [major, minor] = process.versions.node.split('.').map(Number);
-  const [majorMin, minorMin] = version.split('.').map(Number);
-  return major > majorMin || (major === majorMin && minor >= minorMin);
 }

@@ -10,14 +10,13 @@ import { sampled } from '../../test-e2e/support/tier.ts';
 import { root } from '../check/check.ts';
 import { MadeUpTree } from './made-up-tree.ts';
 
-const { NODE_PACKAGE } = await import(new URL('../start/pinned-node.mjs', import.meta.url).href);
 const SERVING_OPTIONS = `--max-semi-space-size=4${availableParallelism() <= 4 ? ' --v8-pool-size=0' : ''}`;
 
 beforeEach((context) => needsSystem(context, 'POSIX', 'the tests send signals, and their installer starts with #!'));
 
 /**
- * Replaces the package manager. It records each install, puts the pinned Node where pnpm would, and behaves as the file
- * `mode` says. Under the name `npx` it simulates a host with npm and without pnpm.
+ * Replaces the package manager. It records each install, and behaves as the file `mode` says. Under the name `npx` it
+ * simulates a host with npm and without pnpm.
  */
 const PACKAGE_MANAGER = `#!${process.execPath}
 const fs = require('node:fs');
@@ -27,11 +26,6 @@ fs.appendFileSync('installs', process.argv.slice(2).join(' ') + '\\n');
 fs.mkdirSync('node_modules/.bin', { recursive: true });
 const mode = fs.existsSync('mode') ? fs.readFileSync('mode', 'utf8') : '';
 if (mode === 'offline') { console.error('connect ECONNREFUSED 127.0.0.1:9'); process.exit(1); }
-const pinned = path.join('node_modules', '${NODE_PACKAGE}', 'bin');
-fs.mkdirSync(pinned, { recursive: true });
-const node = mode === 'alien' ? 'echo wrong architecture >&2; exit 126' : 'PINNED=yes exec "${process.execPath}" "$@"';
-fs.writeFileSync(path.join(pinned, 'node'), '#!/bin/sh\\n' + node + '\\n', { mode: 0o755 });
-fs.copyFileSync(path.join(pinned, 'node'), 'node_modules/.bin/node');
 if (mode === 'hold') {
   fs.writeFileSync('node_modules/half', '');
   fs.watch('.', () => fs.existsSync('go') && process.exit(0));
@@ -39,17 +33,11 @@ if (mode === 'hold') {
 }
 `;
 
-/**
- * Makes the Node that loads it report an old version. It is loaded by NODE_OPTIONS, which the bootstrap removes for the
- * command.
- */
-const OLD_HOST = `Object.defineProperty(process.versions, 'node', { value: '20.11.0' });\n`;
-
 /** Replaces the command. It prints its arguments, and waits for a signal if an argument says so. */
 const MAIN = `
 const [, , ...args]: string[] = process.argv;
-const { NODE_OPTIONS: options = '', PINNED: pinned = 'no' } = process.env;
-console.log(JSON.stringify({ args, options, pinned }));
+const { NODE_OPTIONS: options = '' } = process.env;
+console.log(JSON.stringify({ args, options }));
 if (args.includes('wait')) setInterval(() => undefined, 1000);
 if (args.includes('handle')) process.on('SIGTERM', () => process.exit(7));
 if (args.includes('fail')) process.exit(3);
@@ -74,17 +62,14 @@ type Installer = (typeof INSTALLERS)[number];
 function checkout(...installers: readonly Installer[]): MadeUpTree {
   const tree = new MadeUpTree({
     'package.json': '{ "type": "module" }',
-    'node/package.json': `{ "optionalDependencies": { "${NODE_PACKAGE}": "24.0.0" } }`,
     'pnpm-lock.yaml': 'one',
     'bin/version': '10.0.0',
     'bin/package.json': '{ "type": "commonjs" }',
-    'old-host.cjs': OLD_HOST,
     'scripts/bootstrap.mjs': scripts('bootstrap.mjs'),
     'scripts/start/builds.mjs': scripts('start/builds.mjs'),
     'scripts/build/build-console.ts': buildInto('dist/console'),
     'scripts/build/build-lib.ts': buildInto('lib'),
     'scripts/moldau.mjs': scripts('moldau.mjs'),
-    'scripts/start/pinned-node.mjs': scripts('start/pinned-node.mjs'),
     'scripts/start/start.mjs': scripts('start/start.mjs'),
     'packages/tools/cli/src/main.ts': MAIN,
   });
@@ -94,11 +79,6 @@ function checkout(...installers: readonly Installer[]): MadeUpTree {
   }
   return tree;
 }
-
-/** Environment of a host whose Node is too old for the sources. */
-const oldHost = (tree: MadeUpTree): Record<string, string> => ({
-  NODE_OPTIONS: `--require=${path.join(tree.root, 'old-host.cjs')}`,
-});
 
 /** One run of the bootstrap, with its output so far. */
 class Run implements AsyncDisposable {
@@ -163,7 +143,7 @@ describe.each(sampled(INSTALLERS, 1))('bootstrap with %s on PATH', (installer) =
     expect(first).toMatchObject({ code: 0, output: expect.stringContaining('"args":["dev","up","--port","5"]') });
     expect(first.output).toContain('installed in');
     const second = await runToEnd(tree, 'moldau', 'a b', '');
-    expect(second.output).toBe(`{"args":["a b",""],"options":"${SERVING_OPTIONS}","pinned":"no"}\nup\n`);
+    expect(second.output).toBe(`{"args":["a b",""],"options":"${SERVING_OPTIONS}"}\nup\n`);
     expect(installs(tree)).toHaveLength(1);
   });
 
@@ -244,23 +224,13 @@ describe.each(sampled(INSTALLERS, 1))('bootstrap with %s on PATH', (installer) =
     expect(output).toContain('the package registry cannot be reached');
     expect(output).not.toContain('up\n');
   });
-
-  test('an old Node installs the pinned one, which runs the command', async () => {
-    using tree = checkout(installer);
-    for (const start of ['first', 'second']) {
-      await using run = new Run(tree, ['moldau', start], oldHost(tree));
-      expect(await run.exitCode()).toBe(0);
-      expect(run.output).toContain(`{"args":["${start}"],"options":"${SERVING_OPTIONS}","pinned":"yes"}\nup\n`);
-    }
-    expect(installs(tree)).toHaveLength(1);
-  });
 });
 
-test("bootstrap program: a user's program runs on the same Node, in the folder where the command was typed", async () => {
+test("bootstrap program: a user's program runs in the folder where the command was typed", async () => {
   using tree = checkout('pnpm');
   tree.write('shop/order.ts', "console.log(process.cwd().endsWith('shop'), process.argv.slice(2));");
   const typedIn = { npm_execpath: 'npm', INIT_CWD: path.join(tree.root, 'shop') };
-  await using run = new Run(tree, ['program', 'order.ts', 'a b'], { ...oldHost(tree), ...typedIn });
+  await using run = new Run(tree, ['program', 'order.ts', 'a b'], typedIn);
   expect(await run.exitCode()).toBe(0);
   expect(run.output).toContain("true [ 'a b' ]");
   expect(await runToEnd(tree, 'program')).toMatchObject({ code: 1, output: expect.stringContaining('-- FILE') });
@@ -348,35 +318,18 @@ test('bootstrap: without pnpm and npx the error says what to install', async () 
   });
 });
 
-test('bootstrap: an old Node on a platform without a pinned one is rejected before the install', async () => {
+test.each([
+  ['moldau', '/usr/bin/node', ''],
+  ['prepare', '/usr/bin/node', ''],
+  ['test', '/clone/node_modules/.pnpm/node@24/node_modules/node/bin/node', ', and delete /clone/node_modules'],
+])('bootstrap: %s refuses an old Node at %s with the remedy, before the install', async (command, binary, more) => {
   using tree = checkout('npx');
-  tree.write('node/package.json', '{}');
-  await using run = new Run(tree, ['moldau'], oldHost(tree));
+  const version = "Object.defineProperty(process.versions, 'node', { value: '24.24.0' });";
+  tree.write('old-node.cjs', `${version} process.execPath = '${binary}';`);
+  await using run = new Run(tree, [command], { NODE_OPTIONS: '--require=./old-node.cjs' });
   expect(await run.exitCode()).toBe(1);
-  expect(run.output).toContain(`there is no pinned Node for ${process.platform} ${process.arch}`);
+  expect(run.output).toBe(`moldau: Node 24.24.0 (${binary}) is too old: install Node 26 or newer${more}\n`);
   expect(existsSync(path.join(tree.root, 'installs'))).toBe(false);
-});
-
-test('bootstrap: a pinned Node that does not start is an error with the reason, and the install does not count as complete', async () => {
-  using tree = checkout('npx');
-  tree.write('mode', 'alien');
-  for (const _ of ['first', 'second']) {
-    await using run = new Run(tree, ['moldau'], oldHost(tree));
-    expect(await run.exitCode()).toBe(1);
-    expect(run.output).toMatch(/the pinned Node does not run here .*wrong architecture/);
-  }
-  expect(installs(tree)).toHaveLength(2);
-});
-
-test('bootstrap: a pinned Node that does not start is taken off the PATH of npm, and one that starts stays', async () => {
-  using tree = checkout('pnpm');
-  const link = path.join(tree.root, 'node_modules/.bin/node');
-  await runToEnd(tree, 'moldau');
-  expect(existsSync(link)).toBe(true);
-  tree.write('mode', 'alien');
-  tree.write('pnpm-lock.yaml', 'two');
-  expect(await runToEnd(tree, 'moldau')).toMatchObject({ code: 0 });
-  expect(existsSync(link)).toBe(false);
 });
 
 test('bootstrap: the install of another platform is replaced', async () => {
@@ -396,7 +349,7 @@ test('start: on Windows a signal is not passed on, because that would kill the c
   const program = `
     Object.defineProperty(process, 'platform', { value: 'win32' });
     const { start } = await import(${JSON.stringify(new URL('../start/start.mjs', import.meta.url))});
-    const ended = start(process.execPath, ['--eval', 'process.exit(7)']);
+    const ended = start(['--eval', 'process.exit(7)']);
     const isHandled = ['SIGINT', 'SIGBREAK'].every((signal) => process.emit(signal, signal));
     console.log(JSON.stringify([isHandled, await ended]));`;
   expect(execFileSync(process.execPath, ['--input-type=module'], { input: program }).toString()).toBe('[true,7]\n');

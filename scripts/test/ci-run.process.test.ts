@@ -86,7 +86,7 @@ test('ci run: a stopped run stops its processes and is one failure', async () =>
 
 test('ci run: a failed install is one failure', async () => {
   const scripts = Object.fromEntries(
-    ['bootstrap', 'start/builds', 'start/pinned-node', 'start/start'].map((name) => [
+    ['bootstrap', 'start/builds', 'start/start'].map((name) => [
       `scripts/${name}.mjs`,
       readFileSync(path.join(root, `scripts/${name}.mjs`), 'utf8'),
     ]),

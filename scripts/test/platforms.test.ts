@@ -4,11 +4,9 @@ import path from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { root } from '../check/check.ts';
 
-const { nodePackageOf, whyNoPinnedNode } = await import(new URL('../start/pinned-node.mjs', import.meta.url).href);
 const { packageManagerCommand } = await import(new URL('../start/start.mjs', import.meta.url).href);
 
 const read = (file: string): string => readFileSync(path.join(root, file), 'utf8');
-const PINS: Record<string, string> = JSON.parse(read('node/package.json')).optionalDependencies;
 const [PACKAGES = [], SNAPSHOTS = []] = read('pnpm-lock.yaml')
   .replaceAll("'", '')
   .split(/^(?:packages|snapshots):\n\n/m)
@@ -37,27 +35,11 @@ describe.each([
   ['linux', 'x64'],
   ['win32', 'x64'],
 ])('platforms: %s %s', (platform, arch) => {
-  test('has a pinned Node 24, which pnpm links where the bootstrap looks for it', () => {
-    const name = nodePackageOf({ platform, arch });
-    expect(whyNoPinnedNode(Object.keys(PINS), { platform, arch, hasGlibc: platform === 'linux' })).toBeUndefined();
-    expect(PINS[name]).toMatch(/^24\./);
-    expect(BINARIES.get(`${name}@${PINS[name]}`)).toBe(`${platform} ${arch}`);
-    expect(read('pnpm-workspace.yaml')).toContain(`  - ${name.replace(arch, '*')}\n`);
-  });
-
   // pnpm silently leaves an optional package out of the lockfile if the registry does not have it at that moment.
   test('has the binary of each native package in the lockfile', () => {
     expect(NATIVE.map(({ name }) => name)).toContainEqual(expect.stringMatching(/^rolldown@/));
     expect(NATIVE.filter(({ platforms }) => !platforms.includes(`${platform} ${arch}`))).toEqual([]);
   });
-});
-
-test.each([
-  ['linux', 'x64', /needs glibc.*Alpine/],
-  ['win32', 'arm64', /no pinned Node for win32 arm64.*Node for x64/],
-  ['freebsd', 'x64', /no pinned Node for freebsd x64$/],
-])('platforms: %s %s without glibc is told why it has no pinned Node', (platform, arch, reason) => {
-  expect(whyNoPinnedNode(Object.keys(PINS), { platform, arch, hasGlibc: false })).toMatch(reason);
 });
 
 test('platforms: only Windows starts a package manager in a shell, and no platform passes what a shell would change', () => {

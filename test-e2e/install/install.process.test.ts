@@ -10,13 +10,13 @@ import { commitCheckout, packCheckout } from '../support/checkout.ts';
 import { installPostgres } from '../support/databases.ts';
 import { required } from '../support/installed.ts';
 import { NIGHTLY, sampled, sized } from '../support/tier.ts';
-import { type Options, Running, run } from '../support/user-program.ts';
+import { Running, run } from '../support/user-program.ts';
 import {
   INSTALLERS,
   type Installer,
   installInstaller,
   installUserTools,
-  nodes,
+  OLD_NODE_FOLDER,
   runTool,
 } from '../support/user-tools.ts';
 import { checkRestarts } from './restarts.ts';
@@ -44,36 +44,28 @@ const TYPES = `@types/node@${/"@types\/node": (.+)/.exec(readFileSync(path.join(
 interface Cell {
   readonly installer: Installer;
   readonly way: Way;
-  readonly node: '20' | '22' | '24';
 }
 
 /** The installations in which programs run, by their folders. */
 const INSTALLATIONS = {
-  'npm-packed': { installer: 'npm 12', way: 'packed', node: '22' },
-  'npm-git': { installer: 'npm 10', way: 'git', node: '20' },
-  'pnpm-packed': { installer: 'pnpm', way: 'packed', node: '20' },
-  'pnpm-git': { installer: 'pnpm', way: 'git', node: '24' },
+  'npm-packed': { installer: 'npm 12', way: 'packed' },
+  'npm-git': { installer: 'npm 10', way: 'git' },
+  'pnpm-packed': { installer: 'pnpm', way: 'packed' },
+  'pnpm-git': { installer: 'pnpm', way: 'git' },
 } as const satisfies Record<string, Cell>;
 type Installation = keyof typeof INSTALLATIONS;
 /** Those that every run makes: each package manager and each way once. */
 const SAMPLE: readonly Installation[] = ['npm-packed', 'pnpm-git'];
 const MADE = sized({ usual: SAMPLE, nightly: Object.keys(INSTALLATIONS) as Installation[] });
 
-/** The other cells. npm 12 does not run on Node 20, and pnpm 12 is not tried there. */
 const OTHER_CELLS = (Object.keys(INSTALLERS) as Installer[])
   .flatMap((installer) => (Object.keys(WAYS) as Way[]).map((way) => ({ installer, way })))
-  .flatMap((pair) => (['20', '22', '24'] as const).map((node): Cell => ({ ...pair, node })))
-  .filter(({ installer, node }) => !installer.endsWith(' 12') || node !== '20')
   .filter((cell) => !Object.values(INSTALLATIONS).some((each) => isDeepStrictEqual(each, cell)));
-
-const OLDEST_NODES = { cluster: '22.16', client: '22.12' } as const;
-const PINNED_NODES = { cluster: '24', client: '24' } as const;
 
 /** A slow program, so only one installation has it. npm puts the zod of Moldau where the program finds it. */
 const WITH_SCHEMAS = { program: 'schemas.mts', installed: 'npm-packed' };
 const FASTIFY = 'fastify@5.12.10';
 const SIGTERMS = sized({ usual: 4, nightly: 50 });
-const TOO_OLD = 'Warning: the libraries of Moldau need Node 22.12 or newer, and this is 20.20.2';
 const COMMAND = path.join('node_modules', '.bin', 'moldau');
 
 // Not in a hook, whose timeout would depend on the network.
@@ -81,8 +73,6 @@ for (const tool of await installUserTools()) required(tool);
 const postgres = await installPostgres();
 
 const scratch = mkdtempSync(path.join(tmpdir(), 'moldau-install-'));
-/** The `moldau` commands of all installations share the pinned Node that the first one fetches. */
-const SHARED_CACHE = { XDG_CACHE_HOME: path.join(scratch, 'cache') };
 /** Sources of each way to install. */
 const sources: Record<Way, readonly string[]> = { packed: [], git: [] };
 let commit = '';
@@ -103,14 +93,14 @@ describe.each(MADE)('installation %s', (installed) => {
   const hasSchemas = installed === WITH_SCHEMAS.installed;
   const files = readdirSync(PROGRAMS).filter((name) => hasSchemas || name !== WITH_SCHEMAS.program);
 
-  test(`table: ${cell.installer}, ${way}, Node ${cell.node}`, { timeout: INSTALL_TIMEOUT_MS }, async () => {
+  test(`table: ${cell.installer}, ${way}`, { timeout: INSTALL_TIMEOUT_MS }, async () => {
     await install(cell, folder, [TYPES]);
     await probe(cell, folder);
   });
 
   test('programs compile with its types', { timeout: RUN_TIMEOUT_MS }, async () => {
     copyPrograms(PROGRAMS, files, folder, way);
-    const strict = ['--strict', '--allowJs', '--checkJs', '--target', 'es2023', '--types', 'node', '--outDir', 'out'];
+    const strict = ['--strict', '--allowJs', '--checkJs', '--target', 'esnext', '--types', 'node', '--outDir', 'out'];
     for (const [module, resolution] of [
       ['esnext', 'bundler'],
       ['nodenext', 'nodenext'],
@@ -121,13 +111,9 @@ describe.each(MADE)('installation %s', (installed) => {
   });
 
   // The sample has one cluster, on which all programs run.
-  const sample = hasSchemas ? [OLDEST_NODES] : [];
-  const pairs = sized({ usual: sample, nightly: [OLDEST_NODES, PINNED_NODES] });
   // Each step is a test, because on a busy machine all of them together need more than the time of one run.
-  describe.each(pairs)('a cluster on Node $cluster with programs on Node $client', (used) => {
-    const data = ['--data', `data-${used.cluster}`];
-    const options = { cwd: folder, node: nodes[used.cluster] };
-    const client = { cwd: folder, node: nodes[used.client] };
+  describe.each(sized({ usual: hasSchemas ? [installed] : [], nightly: [installed] }))('a cluster of %s', () => {
+    const options = { cwd: folder };
     const step = { timeout: RUN_TIMEOUT_MS };
     let up: Running;
     const server = async (): Promise<string> => (await up.says(/^ready in .* grpc ([\d.:]+)/m))[1] ?? '';
@@ -137,7 +123,7 @@ describe.each(MADE)('installation %s', (installed) => {
       const size = sized({ usual: ['--brokers', '1', '--controllers', '1'], nightly: [] });
       // If the installation has failed, npx must not fetch a foreign package with this name.
       const env = { npm_config_yes: 'false' };
-      up = new Running('npx', ['moldau', 'dev', 'up', '--port', '0', ...size, ...data], { ...options, env });
+      up = new Running('npx', ['moldau', 'dev', 'up', '--port', '0', ...size], { ...options, env });
       return () => up.stop();
     });
     beforeEach(({ onTestFailed }) =>
@@ -151,21 +137,21 @@ describe.each(MADE)('installation %s', (installed) => {
     });
 
     test('the command creates topics, and each kind of module produces and consumes', step, async () => {
-      await run(COMMAND, ['-b', await server(), 'topic', 'create', 'typed', 'module', 'common'], client);
+      await run(COMMAND, ['-b', await server(), 'topic', 'create', 'typed', 'module', 'common'], options);
       for (const program of ['out/typed.mjs', 'module.mjs', 'common.cjs']) {
-        const said = await run('node', [program, await server(), path.parse(program).name], client);
+        const said = await run('node', [program, await server(), path.parse(program).name], options);
         expect(said).toMatch(/^partition \d: FORTY-TWO$/m);
       }
     });
 
-    if (hasSchemas && used.cluster === '22.16') {
+    if (hasSchemas) {
       test('the parts that load files of their own work', step, async () => {
         await run('node', ['out/schemas.mjs', await server(), ...(await services())], options);
       });
     }
 
     test('the command stops it', step, async () => {
-      await run(COMMAND, ['dev', 'down', ...data], client);
+      await run(COMMAND, ['dev', 'down'], options);
       expect(await up.ended).toBe(0);
     });
   });
@@ -175,28 +161,19 @@ describe.each(SAMPLE)('tests of users with %s', (installed) => {
   const cwd = path.join(scratch, installed);
 
   test('the libraries have the classes of the client', { timeout: RUN_TIMEOUT_MS }, async () => {
-    expect(await run('node', ['out/classes.mjs'], { cwd, node: nodes['24'] })).toMatch(/^same classes$/m);
+    expect(await run('node', ['out/classes.mjs'], { cwd })).toMatch(/^same classes$/m);
   });
 
-  const sample = installed === 'npm-packed' ? '22.15' : '24';
-  test.each(sized<(typeof sample)[]>({ usual: [sample], nightly: ['22.15', '24'] }))(
-    'node:test on Node %s can start a cluster',
-    { timeout: RUN_TIMEOUT_MS },
-    async (node) => {
-      const said = await run('node', ['--test', 'cluster.test.mjs', 'cluster.test.cjs'], { cwd, node: nodes[node] });
-      expect(said).toMatch(/^. pass 2$/m);
-    },
-  );
+  test('node:test can start a cluster', { timeout: RUN_TIMEOUT_MS }, async () => {
+    expect(await run('node', ['--test', 'cluster.test.mjs', 'cluster.test.cjs'], { cwd })).toMatch(/^. pass 2$/m);
+  });
 });
 
 describe.each(sized({ usual: ['pnpm-git'], nightly: ['npm-git', 'pnpm-packed'] }))(
   'streams and connectors of users with %s',
   (installed) => {
     test('a connector in a worker feeds a topology with state on disk', { timeout: RUN_TIMEOUT_MS }, async () => {
-      const said = await run('node', ['out/pipeline.mjs'], {
-        cwd: path.join(scratch, installed),
-        node: nodes['22.16'],
-      });
+      const said = await run('node', ['out/pipeline.mjs'], { cwd: path.join(scratch, installed) });
       expect(said).toMatch(/^tea 2$/m);
     });
   },
@@ -210,7 +187,7 @@ describe.each(sized<Installation[]>({ usual: ['npm-packed'], nightly: ['npm-pack
     const trips = (checksum: string): string =>
       `gRPC with the ${checksum} checksum\nKafka with the ${checksum} checksum\n`;
     /** Bun and Deno keep their caches out of the user's home, and ask no server for news. */
-    const env = { ...SHARED_CACHE, DENO_DIR: path.join(scratch, 'deno'), DENO_NO_UPDATE_CHECK: '1', DO_NOT_TRACK: '1' };
+    const env = { XDG_CACHE_HOME: path.join(scratch, 'cache'), DENO_DIR: path.join(scratch, 'deno'), DENO_NO_UPDATE_CHECK: '1', DO_NOT_TRACK: '1' };
     let addresses: readonly string[] = [];
 
     beforeAll(async () => {
@@ -266,11 +243,11 @@ describe.each(sized<Installation[]>({ usual: ['npm-packed'], nightly: ['npm-pack
     test('require and import have the same classes on Node', async () => {
       const client = `'${WAYS[way]}client'`;
       const program = `import(${client}).then(({ Client }) => console.log(Client === require(${client}).Client))`;
-      expect(await run('node', ['--eval', program], { cwd, node: nodes['22'] })).toBe('true\n');
+      expect(await run('node', ['--eval', program], { cwd })).toBe('true\n');
     });
 
-    test.each(['22', '24'] as const)('Node %s can require an ES module that imports all libraries', async (node) => {
-      const said = await run('node', ['--eval', "require('./required.mjs')"], { cwd, node: nodes[node] });
+    test('Node can require an ES module that imports all libraries', async () => {
+      const said = await run('node', ['--eval', "require('./required.mjs')"], { cwd });
       expect(said).toMatch(/^is a Client: true$/m);
     });
 
@@ -298,7 +275,7 @@ describe.each(sized<Installation[]>({ usual: ['npm-packed'], nightly: ['npm-pack
 
 // npm puts the pg and the zod of Moldau where the shop finds them.
 test('the shop runs from packed files', { timeout: RUN_TIMEOUT_MS }, async () => {
-  await checkShop(required(postgres), { cwd: path.join(scratch, 'npm-packed'), node: nodes['24'] });
+  await checkShop(required(postgres), { cwd: path.join(scratch, 'npm-packed') });
 });
 
 test('a busy Fastify service handles each record once through SIGTERMs', {
@@ -323,80 +300,55 @@ test('the test cluster compiles and runs without the package of the client', {
   for (const file of files) writeFileSync(path.join(cwd, file), program);
   await run(process.execPath, [TSC, '--strict', '--module', 'nodenext', '--types', 'node', ...files], { cwd });
   for (const file of ['alone.mjs', 'alone.cjs'])
-    expect(await run('node', [file], { cwd, node: nodes['24'] })).toContain('TEA');
+    expect(await run('node', [file], { cwd })).toContain('TEA');
 });
 
-describe('an outdated Node', () => {
-  const cwd = path.join(scratch, sized({ usual: 'npm-packed', nightly: 'pnpm-packed' }));
-  /** With an empty cache, npm fails at once. */
-  const offline = {
-    XDG_CACHE_HOME: path.join(scratch, 'empty'),
-    npm_config_cache: path.join(scratch, 'empty'),
-    npm_config_offline: 'true',
-  };
+describe('an old Node is refused with the remedy', () => {
+  const options = { cwd: path.join(scratch, 'npm-packed'), node: OLD_NODE_FOLDER };
 
-  test('two commands that fetch the pinned Node at once both run, and the next needs no registry', async () => {
-    const cache = { XDG_CACHE_HOME: path.join(scratch, 'raced') };
-    const version = (env: Record<string, string>) => run(COMMAND, ['version'], { cwd, node: nodes['20'], env });
-    for (const said of await Promise.all([version(cache), version(cache)]))
-      expect(said).toMatch(/\b24\.\d+\.\d+ +\S+ +\d+\s*$/);
-    expect(await version({ ...offline, ...cache })).not.toContain('fetching');
-    expect(readdirSync(cache.XDG_CACHE_HOME, { recursive: true })).toEqual([
-      'moldau',
-      expect.stringMatching(/^moldau.node-/),
-      expect.stringMatching(/node$/),
-    ]);
-  });
-
-  test('without the pinned Node, the error of the command says why, and which version it needs', async () => {
-    const running = new Running(COMMAND, ['--version'], { cwd, node: nodes['20'], env: offline });
+  test('by the command', async () => {
+    const running = new Running(COMMAND, ['version'], options);
     expect(await running.ended).toBe(1);
-    expect(running.output).toMatch(/^moldau: cannot fetch the pinned Node: npm failed: .*ENOTCACHED/m);
-    expect(running.output).toMatch(/^moldau: this is Node 20.20.2: install Node 22.12 or newer\n$/m);
-  });
-
-  test('without the pinned Node, the error of a broker says which version it needs', async () => {
-    const running = new Running(COMMAND, ['server'], { cwd, node: nodes['22.12'], env: offline });
-    expect(await running.ended).toBe(1);
-    expect(running.output).toMatch(/^error: zstd needs Node 22.15 or newer, and this is 22.12.0\n$/m);
+    expect(running.output).toMatch(/^moldau: Node 20\S+ \(.+\) is too old: install Node 26 or newer\n$/);
   });
 
   test.each(['@moldau/client', '@moldau/testing', '@moldau/streams', '@moldau/connect', 'moldau/connectors'])(
-    'the import of %s says which version it needs',
+    'by the import of %s',
     async (library) => {
-      const imported = run('node', ['--eval', `import('${library}')`], { cwd, node: nodes['20'] });
-      expect(await imported).toContain(TOO_OLD);
+      await expect(run('node', ['--eval', `import('${library}')`], options)).rejects.toThrow(
+        /^Error: Node 20\S+ is too old for the libraries of Moldau: install Node 26 or newer$/m,
+      );
     },
   );
 });
 
-test.for(
-  sampled(OTHER_CELLS, 0, { isCostly: true }).map((cell) => [cell.installer, cell.way, cell.node, cell] as const),
-)('table: %s, %s, Node %s', { timeout: INSTALL_TIMEOUT_MS }, async ([, , , cell]) => {
-  const folder = path.join(scratch, Object.values(cell).join('-').replace(' ', ''));
-  await install(cell, folder, []);
-  await probe(cell, folder);
-  rmSync(folder, { recursive: true });
-});
+test.for(sampled(OTHER_CELLS, 0, { isCostly: true }).map((cell) => [cell.installer, cell.way, cell] as const))(
+  'table: %s, %s',
+  { timeout: INSTALL_TIMEOUT_MS },
+  async ([, , cell]) => {
+    const folder = path.join(scratch, Object.values(cell).join('-').replace(' ', ''));
+    await install(cell, folder, []);
+    await probe(cell, folder);
+    rmSync(folder, { recursive: true });
+  },
+);
 
 test('from git without scripts, the command says what to do', { ...NIGHTLY, timeout: INSTALL_TIMEOUT_MS }, async () => {
   const cwd = path.join(scratch, 'no-scripts');
-  await install({ installer: 'npm 11', way: 'git', node: '24' }, cwd, ['--ignore-scripts']);
+  await install({ installer: 'npm 11', way: 'git' }, cwd, ['--ignore-scripts']);
   await expect(run(COMMAND, ['version'], { cwd })).rejects.toThrow(/:\nmoldau: this copy was not built: .*\n$/);
 });
 
 /** Installs Moldau into a new project. */
-async function install({ installer, way, node }: Cell, folder: string, more: readonly string[]): Promise<void> {
+async function install({ installer, way }: Cell, folder: string, more: readonly string[]): Promise<void> {
   mkdirSync(folder);
   writeFileSync(path.join(folder, 'package.json'), '{}');
   const { spec, command, git } = INSTALLERS[installer];
   const [program, ...args] = command;
-  const options = { cwd: folder, node: nodes[node], installer: required(await installInstaller(installer)) };
+  const options = { cwd: folder, installer: required(await installInstaller(installer)) };
   expect(await run(program, ['--version'], options)).toBe(`${spec.split('@')[1]}\n`);
   const flags = git.map((flag) => flag.replace('ADDRESS#COMMIT', `${sources.git}#${commit}`));
   await run(program, [...args, ...(way === 'git' ? flags : []), ...sources[way], ...more], options);
-  const secondNodes = readdirSync(path.join(folder, 'node_modules')).filter((name) => /^node-(linux|win)/.test(name));
-  expect(secondNodes).toEqual([]);
 }
 
 /** Installs the packed file of one library into a new project. */
@@ -406,25 +358,22 @@ async function installOnly(library: 'client' | 'testing', cwd: string, more: rea
   const packed = sources.packed.filter((file) => path.basename(file).startsWith(`moldau-${library}-`));
   const [npm, ...args] = INSTALLERS['npm 12'].command;
   const installer = required(await installInstaller('npm 12'));
-  await run(npm, [...args, ...packed, ...more], { cwd, node: nodes['24'], installer });
+  await run(npm, [...args, ...packed, ...more], { cwd, installer });
 }
 
-/** Checks that the command runs, and that a library works or names the Node that it needs. */
-async function probe({ way, node }: Cell, cwd: string): Promise<void> {
-  const options: Options = { cwd, node: nodes[node], env: SHARED_CACHE };
+/** Checks that the command runs, and that a library works. */
+async function probe({ way }: Cell, cwd: string): Promise<void> {
   // The checkout may have changes, or be a copy without git.
   const built =
     way === 'git' ? commit.slice(0, 12) : existsSync(path.join(ROOT, '.git')) ? '[0-9a-f]{12}(-dirty)?' : '\\w+';
-  expect(await run(COMMAND, ['version'], options)).toMatch(
-    RegExp(`\\b${node === '20' ? 24 : node}\\.\\d+\\.\\d+ +${built} +\\d+\\s*$`),
+  expect(await run(COMMAND, ['version'], { cwd })).toMatch(
+    RegExp(`\\b${RegExp.escape(process.versions.node)} +${built} +\\d+\\s*$`),
   );
   const program = `const { startCluster } = await import('${WAYS[way]}testing');
     const cluster = await startCluster({ topics: ['t'] });
     console.log('offset', (await cluster.client().producer().send('t', { value: new Uint8Array(1) })).offset);
     await cluster.close();`;
-  const said = run('node', ['--input-type=module', '--eval', program], options);
-  if (node === '20') await expect(said).rejects.toThrow('needs Node 22.15 or newer, and this is 20.20.2');
-  else expect(await said).toMatch(/^offset 0n$/m);
+  expect(await run('node', ['--input-type=module', '--eval', program], { cwd })).toMatch(/^offset 0n$/m);
 }
 
 /** Copies programs into an installation, with the imports of its way. */

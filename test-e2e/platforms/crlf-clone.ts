@@ -3,7 +3,7 @@ import { commitCheckout } from '../support/checkout.ts';
 import { Running, run } from '../support/user-program.ts';
 import { DISK_TESTS, type Machine, type Setup, SHELL_ENV, USER_FOLDER } from './machine.ts';
 
-/** Linux, in a new clone with the setting of Git for Windows. `npm start` installs it, with the machine's own Node. */
+/** Linux, in a new clone with the setting of Git for Windows. `npm start` installs it. */
 export async function crlfCloneMachine({ scratch }: Setup): Promise<Machine> {
   const repository = path.join(scratch, 'moldau.git');
   const folder = path.join(scratch, USER_FOLDER, 'moldau');

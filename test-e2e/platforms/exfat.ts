@@ -3,7 +3,6 @@ import path from 'node:path';
 import { installDebian } from '../support/debian.ts';
 import { required } from '../support/installed.ts';
 import { Running } from '../support/user-program.ts';
-import { nodes } from '../support/user-tools.ts';
 import {
   copyPrograms,
   DISK_TESTS,
@@ -51,7 +50,6 @@ export async function exfatMachine({ scratch, stack, packed }: Setup): Promise<M
   copyPrograms(folder);
   const start = (cwd: string, line: string, env: Readonly<Record<string, string>>): Running =>
     new Running('nsenter', [`--target=${pid}`, '--mount', 'env', '--chdir', cwd, 'sh', '-c', line], {
-      node: nodes['24'],
       env: { ...SHELL_ENV, ...env },
     });
   return {

@@ -2,7 +2,6 @@
 import { cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { type Running, run } from '../support/user-program.ts';
-import { nodes } from '../support/user-tools.ts';
 
 export const ROOT: string = path.join(import.meta.dirname, '../..');
 /** The user's folder on every machine. Its name has a space, and letters that Latin-1 has and lacks. */
@@ -56,7 +55,6 @@ export async function installProject(folder: string, npmArguments: readonly stri
   writeFileSync(path.join(folder, 'package.json'), JSON.stringify({ private: true, type: 'module' }));
   await run('npm', ['install', '--no-audit', '--no-fund', '--ignore-scripts', '--prefer-offline', ...npmArguments], {
     cwd: folder,
-    node: nodes['24'],
   });
 }
 

@@ -1,4 +1,4 @@
-/** Wine 10 from Debian 13, which runs from a folder. Wine 8 of Debian 12 cannot start Node 24. */
+/** Wine 10 from Debian 13, which runs from a folder. Wine 8 of Debian 12 cannot start Node. */
 import { readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { installDebian13 } from '../support/debian.ts';

@@ -60,14 +60,11 @@ test('workflows: a nightly part ends before its job, and each job within the lim
   expect(Math.max(...limits)).toBeLessThanOrEqual(JOB_MINUTES_MAX);
 });
 
-test('workflows: npm test runs on each other platform that has a pinned Node, and both images are built', () => {
+test('workflows: npm test runs on each other platform, and both images are built', () => {
   const { tests, image } = parse(read('.github/workflows/platforms.yml')).jobs;
-  const pinned = Object.keys(JSON.parse(read('node/package.json')).optionalDependencies);
   const platforms = (job: { strategy: { matrix: { include: { platform: string }[] } } }): string[] =>
     job.strategy.matrix.include.map(({ platform }) => platform);
-  expect([...platforms(tests), 'linux-x64'].sort()).toEqual(
-    pinned.map((name) => name.replace(/^node-(bin-)?/, '')).sort(),
-  );
+  expect(platforms(tests)).toEqual(['darwin-arm64', 'darwin-x64', 'linux-arm64', 'win-x64']);
   expect(tests.steps).toContainEqual({ run: 'npm test' });
   expect(platforms(image)).toEqual(['linux/amd64', 'linux/arm64']);
 });

@@ -1,8 +1,5 @@
 import { getHeapStatistics, setFlagsFromString } from 'node:v8';
 
-/** An older V8 may lack a flag, and would print a warning on stderr. */
-const HAS_NEW_FLAGS = Number.parseInt(process.versions.v8, 10) >= 13;
-
 /** A heap below this size may double between two full collections. For a larger one that would take too much memory. */
 const SMALL_HEAP_BYTES_MAX = 80 * 1024 * 1024;
 const HEAP_CHECK_MS = 5000;
@@ -16,7 +13,7 @@ const GROWTH_PERCENT = { min: 30, max: 100 } as const;
  * With this flag V8 compares all memory, including buffers, with the memory in use after the last collection.
  */
 export function collectByAllMemory(): void {
-  if (HAS_NEW_FLAGS) setFlagsFromString('--external-memory-accounted-in-global-limit');
+  setFlagsFromString('--external-memory-accounted-in-global-limit');
 }
 
 /**
@@ -25,7 +22,7 @@ export function collectByAllMemory(): void {
  * once, so 20 MiB piled up, and `malloc` did not return them to the system.
  */
 export function freeCompilerMemoryEarly(): void {
-  if (HAS_NEW_FLAGS) setFlagsFromString('--no-maglev-destroy-on-background');
+  setFlagsFromString('--no-maglev-destroy-on-background');
 }
 
 /**

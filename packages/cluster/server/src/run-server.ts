@@ -25,7 +25,6 @@ import {
   nativeChecksumMissing,
   pinoLogger,
   realPorts,
-  zstdMissing,
 } from '@moldau/host';
 import { GrpcRpc } from '@moldau/host/grpc';
 import { PLATFORM, type StopSignal } from '@moldau/host/platform';
@@ -121,9 +120,6 @@ async function runProcess(
   scavengeAlone();
   freeCompilerMemoryEarly();
   try {
-    // Without zstd a broker cannot validate compressed batches of producers or read those in its log.
-    const missing = zstdMissing();
-    if (missing !== undefined) throw new ConfigError(missing);
     const read = await readConfig(options);
     const { config } = read;
     // A controller acknowledges no records, and would keep its garbage for half an hour.

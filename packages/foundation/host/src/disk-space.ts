@@ -7,9 +7,7 @@ export interface FileSystemBlocks {
   readonly blocks: number;
   /** Preferred transfer size. Not the unit of the blocks if `frsize` is available. */
   readonly bsize: number;
-  /**
-   * Size of a block. Missing before Node 24.16, where `bsize` is the best value; both are equal on most file systems.
-   */
+  /** Size of a block. Missing in Node 26.0, where `bsize` is the best value; both are equal on most file systems. */
   readonly frsize?: number;
 }
 

@@ -10,7 +10,7 @@ export { LogFile } from './log-file.ts';
 export { LogOutput, type LogOutputOptions } from './log-output.ts';
 export { nativeChecksum, nativeChecksumMissing } from './native-checksum.ts';
 export { NodeByteStreams } from './node-byte-streams.ts';
-export { nodeCompression, zstdMissing } from './node-compression.ts';
+export { nodeCompression } from './node-compression.ts';
 export { nodeCrypto } from './node-crypto.ts';
 export { NodeDisk } from './node-disk.ts';
 export { NodeProcessNotes } from './node-process-notes.ts';

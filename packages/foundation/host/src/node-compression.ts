@@ -9,12 +9,6 @@ import {
 } from '@moldau/base';
 import { decodeLz4Block } from './lz4-block.ts';
 
-/** Returns a message if this Node lacks zstd, which was added in 22.15; undefined if it has zstd. */
-export function zstdMissing(): string | undefined {
-  if (typeof zlib.zstdCompress === 'function') return undefined;
-  return `zstd needs Node 22.15 or newer, and this is ${process.versions.node}`;
-}
-
 /**
  * zlib fills one chunk at a time, each in a task of its own, and copies them into one if there are several. A chunk of
  * this many times the compressed size holds most batches whole, which halves the processor time.
@@ -51,7 +45,7 @@ export const nodeCompression: Compression = {
   },
 
   decompressAtOnce(codec, bytes, bytesMax) {
-    const options = optionsFor(codec, bytes, { bytesMax, chunkBytesMin: CHUNK_BYTES_MIN });
+    const options = optionsFor(bytes, { bytesMax, chunkBytesMin: CHUNK_BYTES_MIN });
     try {
       return codec === 'gzip' ? zlib.gunzipSync(bytes, options) : zlib.zstdDecompressSync(bytes, options);
     } catch (error) {
@@ -60,8 +54,6 @@ export const nodeCompression: Compression = {
   },
 
   compress(codec, bytes, level) {
-    const missing = codec === 'zstd' ? zstdMissing() : undefined;
-    if (missing !== undefined) return Promise.reject(new Error(missing));
     return inTurn((resolve, reject) => {
       const done = (error: Error | null, result: Uint8Array): void => {
         if (error === null) resolve(result);
@@ -89,7 +81,7 @@ function inTurn(
 
 function inThread(codec: NativeCodec, bytes: Uint8Array, limits: Limits): Promise<Uint8Array> {
   return inTurn((resolve, reject) => {
-    const options = optionsFor(codec, bytes, limits);
+    const options = optionsFor(bytes, limits);
     const done = (error: Error | null, result: Uint8Array): void => {
       if (error === null) resolve(result);
       else reject(toMalformedError(codec, error, limits.bytesMax));
@@ -99,14 +91,10 @@ function inThread(codec: NativeCodec, bytes: Uint8Array, limits: Limits): Promis
   });
 }
 
-/** @throws MalformedBytesError if this Node lacks the codec */
 function optionsFor(
-  codec: NativeCodec,
   bytes: Uint8Array,
   { bytesMax, chunkBytesMin }: Limits,
 ): { readonly maxOutputLength: number; readonly chunkSize: number } {
-  const missing = codec === 'zstd' ? zstdMissing() : undefined;
-  if (missing !== undefined) throw new MalformedBytesError(missing);
   const chunkSize = Math.max(chunkBytesMin, Math.min(bytesMax, CHUNK_RATIO * bytes.length));
   return { maxOutputLength: Math.max(1, bytesMax), chunkSize };
 }

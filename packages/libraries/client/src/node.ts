@@ -72,7 +72,7 @@ const NODE_CLIENT_OPTIONS: KnownOptions<keyof NodeClientOptions> = {
   },
 };
 
-/** One for all clients: before Node 24, each one that was used slows every promise down, and is never collected. */
+/** One for all clients. */
 const HANDLER_CONTEXT = new AsyncLocalStorage<object>();
 
 const REGISTRY_OPTIONS: KnownOptions<keyof RegistryOptions> = {

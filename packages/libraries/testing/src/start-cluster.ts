@@ -1,5 +1,5 @@
 import { ListenError } from '@moldau/base';
-import { pinoLogger, zstdMissing } from '@moldau/host';
+import { pinoLogger } from '@moldau/host';
 import { HOST } from '@moldau/local-cluster';
 import { AdjustableClock } from './clock/adjustable-clock.ts';
 import { EmbeddedCluster } from './embedded-cluster.ts';
@@ -25,8 +25,6 @@ const ATTEMPTS_MAX = 10;
 export async function startCluster(options: ClusterOptions = {}): Promise<Cluster> {
   checkOptions(options);
   const topics = (options.topics ?? []).map(topicSpec);
-  const rejection = zstdMissing();
-  if (rejection !== undefined) throw new Error(rejection);
   const cluster = await openCluster(options);
   try {
     // The folder may have some of the topics already.

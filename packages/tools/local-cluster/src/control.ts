@@ -93,7 +93,6 @@ export async function serveControl(
   return {
     port,
     close: async () => {
-      // On Windows, rmSync of Node 23 to 24.13 deletes nothing under a path with accents.
       await retryWhileBusy(() => rm(file, { force: true }));
       closing.resolve();
       await listener.close({ msMax: LAST_RESPONSES_MS });

@@ -2,13 +2,10 @@
 
 import { classOf, kindOf } from '../kind-of.ts';
 
-/** Node has this method of ES2024 since version 20. It is much faster than a regular expression. */
-type Es2024String = string & { isWellFormed(): boolean };
-
 /** Returns why a value would not come back from UTF-8, as a sentence without its subject; undefined if it would. */
 export function textProblem(value: unknown): string | undefined {
   if (typeof value !== 'string') return `must be text, not ${kindOf(value)}`;
-  if ((value as Es2024String).isWellFormed()) return undefined;
+  if (value.isWellFormed()) return undefined;
   return 'must be valid Unicode, not a string with half of a surrogate pair: cut it between characters, or call toWellFormed()';
 }
 

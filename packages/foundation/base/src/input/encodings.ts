@@ -18,8 +18,7 @@ export function utf8Text(bytes: Uint8Array, what = 'the text'): string {
 /** Decodes a whole text in any encoding that `TextDecoder` knows. @throws InputError; RangeError for an unknown one */
 export function textIn(encoding: string, bytes: Uint8Array, what = 'the text'): string {
   const decoder = encoding === 'utf-8' ? UTF_8 : new TextDecoder(encoding, { fatal: true });
-  // Node 22.15 and 22.16 decode Windows-1252 correctly only as a stream. Its characters have one byte, so none is cut.
-  return decode(decoder, bytes, { what, stream: decoder.encoding === 'windows-1252' });
+  return decode(decoder, bytes, { what, stream: false });
 }
 
 /** Decodes a text as its bytes arrive. @throws InputError */

@@ -179,7 +179,7 @@ export class TlsAcceptor {
       tls: { principal: undefined, isNode: false },
       rejection,
     });
-    // Not getPeerX509Certificate(): in Node 24.21 and older, each call leaks the peer's chain, trusted or not.
+    // Not getPeerX509Certificate(): in early releases of Node 26, each call leaks the peer's chain.
     const presented = socket.getPeerCertificate();
     const certificate = Object.hasOwn(presented, 'raw') ? presented : undefined;
     const subject = certificate !== undefined && socket.authorized ? subjectName(certificate) : undefined;

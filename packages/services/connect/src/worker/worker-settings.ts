@@ -1,4 +1,3 @@
-import { Worker } from 'node:worker_threads';
 import { boundedDelayMs } from '@moldau/base';
 import { MoldauError } from '@moldau/client';
 import { parseListenAddress } from '@moldau/host/http';
@@ -44,7 +43,6 @@ export function workerSettings(options: WorkerOptions): WorkerSettings {
     version: options.version ?? 'unknown',
   };
   const { groupId, listen, users, metricsUser, secretKeys } = settings;
-  if (!('getHeapStatistics' in Worker.prototype)) reject('a worker needs Node.js 22.16 or newer to bound memory');
   const problem = checkTopic(workerTopics(groupId).configs);
   if (groupId === '' || problem !== undefined)
     reject(`the group id must be the start of a topic's name. ${problem ?? ''}`);

@@ -1,5 +1,5 @@
 import { randomUUID } from 'node:crypto';
-import { existsSync, mkdirSync, readdirSync, renameSync, statSync, unlinkSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, renameSync, statSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { retryWhileBusySync } from '@moldau/host';
 import { PLATFORM, type Platform } from '@moldau/host/platform';
@@ -105,6 +105,5 @@ function replaceFile(file: string, text: string): void {
 }
 
 function removeFile(file: string): void {
-  // On Windows, rmSync of Node 23 to 24.13 deletes nothing under a path with accents.
-  if (existsSync(file)) retryWhileBusySync(() => unlinkSync(file));
+  retryWhileBusySync(() => rmSync(file, { force: true }));
 }

@@ -26,8 +26,6 @@ export class LoopEnding {
     this.#ports = ports;
     this.#context = context;
     this.#run = new RunEnding(ports, group, undefined);
-    // Before Node 24, a context follows only the promises that are created after its first use.
-    context.run(this, () => undefined);
   }
 
   /** Whether the loop reads, and is not part of the work of another handler. */

@@ -22,7 +22,7 @@ const METHOD = '/moldau.bench.Floor/Replicate';
 const unchanged = (bytes: Buffer): Buffer => bytes;
 
 // The flag of a broker, without which buffers cause several full collections a second.
-if (Number.parseInt(process.versions.v8, 10) >= 13) setFlagsFromString('--external-memory-accounted-in-global-limit');
+setFlagsFromString('--external-memory-accounted-in-global-limit');
 const [file = '', leaderPort, clientPort] = process.argv.slice(2);
 if (clientPort === undefined) follow();
 else lead(await acceptFollowers());
