@@ -5,7 +5,8 @@ import module from 'node:module';
 import { fileURLToPath } from 'node:url';
 import { onParentGone, servingEnvironment, start, whyNodeIsRefused } from './start/start.mjs';
 
-const NOT_BUILT = 'this copy was not built: install it again without --ignore-scripts, or install the files of `npm run pack`';
+const NOT_BUILT =
+  'this copy was not built: install it again without --ignore-scripts, or install the files of `npm run pack`';
 
 const args = process.argv.slice(2);
 const bootstrap = new URL('bootstrap.mjs', import.meta.url);

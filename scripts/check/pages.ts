@@ -26,7 +26,7 @@ export class Checkout {
 
   /** Whether a file or folder below `folder` has a path with this end. `*` stands for any name between two slashes. */
   hasEnd(end: string, folder: string): boolean {
-    const pattern = RegExp(`(^|/)${end.replaceAll(/[.+]/g, '\\$&').replaceAll('*', '[^/]*')}$`);
+    const pattern = RegExp(`(^|/)${end.split('*').map(RegExp.escape).join('[^/]*')}$`);
     return this.#paths.some((one) => one.startsWith(folder) && pattern.test(one));
   }
 }

@@ -75,7 +75,7 @@ describe.skipIf(onPath('curl') === undefined)('guide of HTTP', () => {
     expect(steps).toHaveLength(10);
     for (const { command, shown } of steps.filter((each) => !each.command.includes('event-stream'))) {
       const { stdout } = await promisify(execFile)('sh', ['-c', command], { env });
-      const pattern = shown.split('...').map((part) => part.replace(/[[\]{}.]/g, '\\$&'));
+      const pattern = shown.split('...').map(RegExp.escape);
       expect(stdout.trim(), command).toMatch(
         shown === '' ? /"topic_name":"orders"/ : new RegExp(`^${pattern.join('.*')}$`),
       );

@@ -187,7 +187,12 @@ describe.each(sized<Installation[]>({ usual: ['npm-packed'], nightly: ['npm-pack
     const trips = (checksum: string): string =>
       `gRPC with the ${checksum} checksum\nKafka with the ${checksum} checksum\n`;
     /** Bun and Deno keep their caches out of the user's home, and ask no server for news. */
-    const env = { XDG_CACHE_HOME: path.join(scratch, 'cache'), DENO_DIR: path.join(scratch, 'deno'), DENO_NO_UPDATE_CHECK: '1', DO_NOT_TRACK: '1' };
+    const env = {
+      XDG_CACHE_HOME: path.join(scratch, 'cache'),
+      DENO_DIR: path.join(scratch, 'deno'),
+      DENO_NO_UPDATE_CHECK: '1',
+      DO_NOT_TRACK: '1',
+    };
     let addresses: readonly string[] = [];
 
     beforeAll(async () => {
@@ -299,8 +304,7 @@ test('the test cluster compiles and runs without the package of the client', {
     });`;
   for (const file of files) writeFileSync(path.join(cwd, file), program);
   await run(process.execPath, [TSC, '--strict', '--module', 'nodenext', '--types', 'node', ...files], { cwd });
-  for (const file of ['alone.mjs', 'alone.cjs'])
-    expect(await run('node', [file], { cwd })).toContain('TEA');
+  for (const file of ['alone.mjs', 'alone.cjs']) expect(await run('node', [file], { cwd })).toContain('TEA');
 });
 
 describe('an old Node is refused with the remedy', () => {

@@ -97,7 +97,7 @@ function isNumeric(token: Token | undefined): boolean {
 }
 
 function expressionOf(token: Token, next: Token | undefined): string {
-  if (typeof token === 'string') return token.replace(/[^\w\s]/g, '\\$&');
+  if (typeof token === 'string') return RegExp.escape(token);
   // Only their width separates two numbers in a row.
   if (isNumeric(token)) return isNumeric(next) ? `\\d{${token.count}}` : '\\d{1,9}';
   const words = { M: MONTHS, E: DAYS, a: ['AM', 'PM'] }[token.letter];

@@ -31,7 +31,7 @@ export class CellReader {
   /** @param trims whether to remove the blanks around cells */
   constructor(separator: string, trims: boolean) {
     this.#lineEnd = '\n'.repeat(Buffer.byteLength(separator) + 3);
-    const edge = separator.replaceAll(/[\\^$.*+?()[\]{}|]/g, '\\$&');
+    const edge = RegExp.escape(separator);
     const blanks = separator.includes(' ') ? '' : ' *';
     this.#quotedCell = RegExp(
       `(?<=^|${edge})${blanks}("[^"]*(?:""[^"]*)*(?:"(?=${blanks}(?:${edge}|$))|$))${blanks}`,

@@ -7,7 +7,7 @@ import type { Mutation } from './mutations.ts';
  * @throws InvariantError unless the text to find occurs exactly once
  */
 export function mutate(source: string, { file, find, replace }: Mutation): string {
-  const pattern = new RegExp(find.replace(/[$()*+.?[\\\]^{|}]/g, '\\$&').replaceAll(' ', '\\s+'), 'g');
+  const pattern = new RegExp(find.split(' ').map(RegExp.escape).join('\\s+'), 'g');
   const count = source.match(pattern)?.length ?? 0;
   assert(count === 1, 'the text of a mutation occurs exactly once', { file, find, count });
   return source.replace(pattern, (found) => replace + found.replace(/[^\n]/g, ''));

@@ -24,7 +24,7 @@ export function patternFilter(pattern: string, where: Where): Filter {
  * {@link candidatesOf} relies on that.
  */
 function literalOf(text: string, { match_case: matchesCase }: Where, flags = ''): RegExp {
-  return new RegExp(text.replace(/[$()*+.?[\\\]^{|}]/g, '\\$&'), matchesCase ? flags : `i${flags}`);
+  return new RegExp(RegExp.escape(text), matchesCase ? flags : `i${flags}`);
 }
 
 function searchFilter(test: (text: string) => boolean, { in: parts }: Where): Filter {
