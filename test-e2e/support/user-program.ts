@@ -9,7 +9,7 @@ const ROOT = fileURLToPath(new URL('../..', import.meta.url));
 
 export interface Options {
   readonly cwd?: string;
-  /** Folder of the Node binary that is first on PATH; by default that of this process. */
+  /** Folder of the Node binary that is first on PATH. */
   readonly node?: string;
   /** Folder with the commands of a package manager, which is next on PATH. */
   readonly installer?: string;
@@ -25,8 +25,7 @@ export class Running {
   readonly #child: ChildProcess;
   #onOutput: () => void = () => undefined;
 
-  constructor(program: string, args: readonly string[], options: Options = {}) {
-    const { cwd = ROOT, node = path.dirname(process.execPath), installer, env } = options;
+  constructor(program: string, args: readonly string[], { cwd = ROOT, node, installer, env }: Options = {}) {
     // Commands and variables of the checkout must not affect the program. Those for the machine's registry stay.
     const own = Object.entries(process.env).filter(
       ([name]) => !/^(npm_(?!config_registry)|NODE_(?!EXTRA_CA_CERTS)|INIT_CWD|MOLDAU_(?!CONFIG_DIR))/i.test(name),
