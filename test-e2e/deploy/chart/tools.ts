@@ -12,8 +12,7 @@ const VALIDATE_VERSION = '1.37.0';
 
 /** The path of a program, or the reason why there is none. */
 export type Program =
-  | { readonly path: string; readonly missing?: never }
-  | { readonly path?: never; readonly missing: string };
+  { readonly path: string; readonly missing?: never } | { readonly path?: never; readonly missing: string };
 
 export function onPath(name: string): string | undefined {
   const { PATH = '' } = process.env;

@@ -4,11 +4,7 @@ import { STOP_MESSAGE } from './entry-file.ts';
 
 /** Reason for a node to stop. */
 export type StopReason =
-  | StopSignal
-  | 'asked by the supervisor'
-  | 'supervisor gone'
-  | 'rejected by the cluster'
-  | 'a shard cannot run';
+  StopSignal | 'asked by the supervisor' | 'supervisor gone' | 'rejected by the cluster' | 'a shard cannot run';
 
 export const EXIT_CODE_STOP_TOO_SLOW = 1;
 

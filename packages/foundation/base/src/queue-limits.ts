@@ -8,14 +8,7 @@ const LETTER_EXTRA_BYTES = 16_384;
 const MESSAGE_BYTES_MAX = 31 * 1024 * 1024;
 
 type NumericRule =
-  | 'deliveries'
-  | 'timeoutMs'
-  | 'rateLimit'
-  | 'rateWindowMs'
-  | 'idWindowMs'
-  | 'maxBytes'
-  | 'maxFailed'
-  | 'fateWindowMs';
+  'deliveries' | 'timeoutMs' | 'rateLimit' | 'rateWindowMs' | 'idWindowMs' | 'maxBytes' | 'maxFailed' | 'fateWindowMs';
 
 /** The values that a declaration may state. Both bounds are included. */
 export const QUEUE_RULE_RANGES: Readonly<Record<NumericRule, Readonly<Record<'min' | 'max', number>>>> = {

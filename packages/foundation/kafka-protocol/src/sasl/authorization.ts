@@ -6,8 +6,7 @@ import { matchMessage } from './sasl-text.ts';
 
 /** A delegation token is `basic`: its id is the user, and its HMAC in base64 the password. */
 export type Authorization =
-  | ({ readonly scheme: 'basic' } & UserPassword)
-  | { readonly scheme: 'bearer'; readonly token: string };
+  ({ readonly scheme: 'basic' } & UserPassword) | { readonly scheme: 'bearer'; readonly token: string };
 
 export function encodeAuthorization(authorization: Authorization): string {
   if (authorization.scheme === 'bearer') return `Bearer ${authorization.token}`;

@@ -62,12 +62,7 @@ export interface ApplicationOptions {
 
 type Defaulted = 'guarantee' | 'commitIntervalMs' | 'sessionTimeoutMs' | 'idleWaitMs' | 'quietAfterMs' | 'standbyCount';
 type AlsoDefaulted =
-  | 'autoOffsetReset'
-  | 'compression'
-  | 'onBadRecord'
-  | 'onOffsetOutOfRange'
-  | 'retiredStores'
-  | 'emptyStores';
+  'autoOffsetReset' | 'compression' | 'onBadRecord' | 'onOffsetOutOfRange' | 'retiredStores' | 'emptyStores';
 
 /** Options with their defaults. */
 export type Settings = ApplicationOptions & {

@@ -1,15 +1,7 @@
 /** The data model of Kafka Connect, as plain data. */
 
 export type PrimitiveType =
-  | 'int8'
-  | 'int16'
-  | 'int32'
-  | 'int64'
-  | 'float32'
-  | 'float64'
-  | 'boolean'
-  | 'string'
-  | 'bytes';
+  'int8' | 'int16' | 'int32' | 'int64' | 'float32' | 'float64' | 'boolean' | 'string' | 'bytes';
 
 interface SchemaFacts {
   /** Default: false. */
@@ -52,15 +44,7 @@ export const LOGICAL = {
  * schema, is an object. A value with the schema `map` is a `Map`.
  */
 export type Value =
-  | null
-  | boolean
-  | number
-  | bigint
-  | string
-  | Uint8Array
-  | readonly Value[]
-  | ReadonlyMap<Value, Value>
-  | Struct;
+  null | boolean | number | bigint | string | Uint8Array | readonly Value[] | ReadonlyMap<Value, Value> | Struct;
 
 /** A value with named fields. */
 export interface Struct {

@@ -59,11 +59,7 @@ export type PredicatePlugin<S extends ConfigSchema = ConfigSchema> = Factory<'pr
 
 /** Anything that a worker can load: a connector, a converter, a transform or a predicate. */
 export type Plugin =
-  | Connector
-  | ConverterPlugin<ConfigSchema, AsyncConverter>
-  | HeaderConverterPlugin
-  | TransformPlugin
-  | PredicatePlugin;
+  Connector | ConverterPlugin<ConfigSchema, AsyncConverter> | HeaderConverterPlugin | TransformPlugin | PredicatePlugin;
 
 /** Defines a converter. */
 export function defineConverter<S extends ConfigSchema, Made extends AsyncConverter = Converter>(

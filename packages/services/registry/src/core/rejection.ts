@@ -11,12 +11,7 @@ const CODES = {
 };
 
 export type Reason =
-  | keyof typeof ERROR_CODES
-  | 'badRequest'
-  | 'forbidden'
-  | 'notAcceptable'
-  | 'unsupportedMediaType'
-  | 'busy';
+  keyof typeof ERROR_CODES | 'badRequest' | 'forbidden' | 'notAcceptable' | 'unsupportedMediaType' | 'busy';
 
 /** The registry does not carry out a request. The message tells the caller why, and what to do. */
 export class Rejection extends Error {

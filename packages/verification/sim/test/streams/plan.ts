@@ -46,14 +46,7 @@ export interface WindowPlan {
 export type Plan = { readonly records: StreamPlan } | { readonly rows: TablePlan | WindowPlan };
 
 export type StatelessStep =
-  | 'filter'
-  | 'mapValues'
-  | 'flatMapValues'
-  | 'branch'
-  | 'selectKey'
-  | 'map'
-  | 'flatMap'
-  | 'repartition';
+  'filter' | 'mapValues' | 'flatMapValues' | 'branch' | 'selectKey' | 'map' | 'flatMap' | 'repartition';
 export type JoinType = 'inner' | 'left' | 'outer';
 /** `list` is a `reduce` that depends on the order, and `set` an `aggregate` that does not. */
 export type Fold = 'count' | 'list' | 'set';

@@ -5,10 +5,7 @@ export type QuotaImage = ReadonlyMap<string, ClientQuotas>;
 
 /** Quotas of users and client ids. */
 export type ClientQuotaKey =
-  | 'producer_byte_rate'
-  | 'consumer_byte_rate'
-  | 'request_percentage'
-  | 'controller_mutation_rate';
+  'producer_byte_rate' | 'consumer_byte_rate' | 'request_percentage' | 'controller_mutation_rate';
 
 /** Whose quotas a request counts for. */
 export interface QuotaClient {

@@ -23,8 +23,7 @@ type Topic = MetadataResponse['topics'][number];
 
 /** The requested topics without duplicates. */
 type Wanted =
-  | { readonly kind: 'all' }
-  | { readonly kind: 'some'; readonly names: Set<string>; readonly ids: Set<TopicId> };
+  { readonly kind: 'all' } | { readonly kind: 'some'; readonly names: Set<string>; readonly ids: Set<TopicId> };
 
 interface Asking {
   readonly wanted: Wanted;

@@ -77,8 +77,7 @@ export interface Rejection {
 
 /** The outcome of a request: a rejection, or records to write and the response once they are replicated. */
 export type Decision<T> =
-  | Rejection
-  | { readonly error: undefined; readonly records: readonly ModernRecord[]; readonly response: T };
+  Rejection | { readonly error: undefined; readonly records: readonly ModernRecord[]; readonly response: T };
 
 export function reject(error: ErrorCode, message: string): Rejection {
   return { error, message };

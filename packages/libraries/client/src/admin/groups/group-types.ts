@@ -6,13 +6,7 @@ import type { PartitionName } from '../../core/base/partition-name.ts';
  * partitions. `Reconciling`: the coordinator assigns the partitions, and some are moving from one member to another.
  */
 export type GroupState =
-  | 'Empty'
-  | 'PreparingRebalance'
-  | 'CompletingRebalance'
-  | 'Reconciling'
-  | 'Stable'
-  | 'Dead'
-  | 'Unknown';
+  'Empty' | 'PreparingRebalance' | 'CompletingRebalance' | 'Reconciling' | 'Stable' | 'Dead' | 'Unknown';
 
 export interface GroupListing {
   readonly groupId: string;

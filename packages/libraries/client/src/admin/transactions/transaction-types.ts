@@ -5,13 +5,7 @@ import type { PartitionName } from '../../core/base/partition-name.ts';
  * partitions are being informed.
  */
 export type TransactionState =
-  | 'Empty'
-  | 'Ongoing'
-  | 'PrepareCommit'
-  | 'PrepareAbort'
-  | 'CompleteCommit'
-  | 'CompleteAbort'
-  | 'Unknown';
+  'Empty' | 'Ongoing' | 'PrepareCommit' | 'PrepareAbort' | 'CompleteCommit' | 'CompleteAbort' | 'Unknown';
 
 export interface TransactionListing {
   readonly transactionalId: string;

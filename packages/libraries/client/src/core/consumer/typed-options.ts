@@ -21,8 +21,7 @@ export interface TypedAssignmentOptions<A extends TypedAssignment = TypedAssignm
 
 /** Options of a consumer of typed topics. `topics` is repeated, so that the compiler infers `T` also if `group` is misspelt. */
 export type TypedOptions<T extends DeclaredTopic = DeclaredTopic> =
-  | (TypedGroupOptions<T> & { readonly topics?: readonly T[] })
-  | TypedAssignmentOptions<TypedAssignment<T>>;
+  (TypedGroupOptions<T> & { readonly topics?: readonly T[] }) | TypedAssignmentOptions<TypedAssignment<T>>;
 
 /** @throws MoldauError INVALID_ARGUMENT if only some topics are typed */
 export function hasTypedTopics(options: ConsumerOptions<unknown, unknown> | TypedOptions): options is TypedOptions {

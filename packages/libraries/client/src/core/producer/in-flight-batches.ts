@@ -42,13 +42,7 @@ export interface InFlightBatch {
  * - `refused`: certainly not appended, and never will be.
  */
 export type AttemptOutcome =
-  | 'delivered'
-  | 'notAppended'
-  | 'unknown'
-  | 'outOfSequence'
-  | 'tooLarge'
-  | 'partlyRejected'
-  | 'rejected';
+  'delivered' | 'notAppended' | 'unknown' | 'outOfSequence' | 'tooLarge' | 'partlyRejected' | 'rejected';
 
 /** Action that the owner must take for a batch after a response. */
 export interface BatchVerdict<B> {

@@ -18,8 +18,7 @@ import type { InFlightBatch } from './in-flight-batches.ts';
 
 /** Settles the promise of one record. Undefined for a record from `enqueue`, unless it is traced. */
 export type RecordSettlement =
-  | { resolve(metadata: RecordMetadata): void; reject(error: unknown): void; readonly isEnqueued?: boolean }
-  | undefined;
+  { resolve(metadata: RecordMetadata): void; reject(error: unknown): void; readonly isEnqueued?: boolean } | undefined;
 
 /** Whether the record is from `enqueue`, so that the caller does not get its outcome. */
 export function isUnawaited(settlement: RecordSettlement): boolean {

@@ -11,8 +11,7 @@ import type { Declaration } from '../../../input/declaration.ts';
 type List = OwnedRights['lists'][number];
 
 export type Removal =
-  | { readonly kind: 'delete-user'; readonly name: string }
-  | { readonly kind: 'revoke'; readonly list: List };
+  { readonly kind: 'delete-user'; readonly name: string } | { readonly kind: 'revoke'; readonly list: List };
 
 /** Returns the lists that the file takes over, and those that it gives up because they are shared. */
 export function listChanges({ name: file, users, teams }: Declaration, owned: OwnedRights): List[] {
