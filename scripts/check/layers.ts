@@ -438,12 +438,13 @@ export const EXPORTS: Readonly<Record<string, Readonly<Record<string, string>>>>
   controller: { '.': './src/index.ts', './parts': './src/parts.ts' },
   // The second one has only the gates, so that the threads of Connect load nothing else.
   metadata: { '.': './src/index.ts', './features': './src/features.ts' },
-  // The second one loads gRPC. The last two load nothing from npm.
+  // The second one loads gRPC. The last three load nothing from npm.
   host: {
     '.': './src/index.ts',
     './grpc': './src/grpc/index.ts',
     './http': './src/http/index.ts',
     './platform': './src/platform.ts',
+    './stop-for-bug': './src/stop-for-bug.ts',
   },
   // The second and the third one do no I/O, for the client.
   'registry-client': { '.': './src/index.ts', './framing': './src/framing.ts', './patterns': './src/patterns.ts' },

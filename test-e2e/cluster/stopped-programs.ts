@@ -75,7 +75,7 @@ export async function exactlyOnceRun(site: Site): Promise<Program> {
         value: string(),
         autoCommit: false,
       });
-      const run = consumer.run(({ value }, transaction) => void transaction.send('invoices', { value }), {
+      const run = consumer.run(async ({ value }, transaction) => void (await transaction.send('invoices', { value })), {
         delivery: 'exactly-once',
         producer,
       });

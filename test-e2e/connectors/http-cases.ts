@@ -6,6 +6,7 @@ import { text } from 'node:stream/consumers';
 import { type ConnectRecord, checkConfig, type RawConfig, SinkDriver, SourceDriver, type Value } from '@moldau/connect';
 import { httpSink, webhookSource } from '@moldau/connectors';
 import { freePort } from '@moldau/harness';
+import { stopForBug } from '@moldau/host/stop-for-bug';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { startRelay } from '../support/relay.ts';
 import { NIGHTLY } from '../support/tier.ts';
@@ -25,10 +26,12 @@ async function receiver(
 ) {
   const requests: Received[] = [];
   const listener: RequestListener = (request, response) =>
-    void text(request).then((body) => {
-      requests.push({ body, headers: request.headers, atMs: performance.now() });
-      respond(response, body, requests.length - 1);
-    });
+    void text(request)
+      .then((body) => {
+        requests.push({ body, headers: request.headers, atMs: performance.now() });
+        respond(response, body, requests.length - 1);
+      })
+      .catch(stopForBug);
   const server = tls ? https.createServer({ ...tls, requestCert: true }, listener) : http.createServer(listener);
   const port = await freePort();
   await once(server.listen(port, '127.0.0.1'), 'listening');

@@ -11,8 +11,13 @@ const DENIALS_MIN = 5;
 
 const { RELEASE_SERVICES = '' } = process.env;
 const resolver = new Resolver({ timeout: ASK_EVERY_MS, tries: 1 });
-const timer = setTimeout(() => void check(), ASK_EVERY_MS).unref();
+const timer = setTimeout(() => void check().catch(fail), ASK_EVERY_MS).unref();
 let denials = 0;
+
+function fail(bug: unknown): never {
+  process.stderr.write(`the watch for the end of the release failed: ${bug}\n`);
+  process.exit(1);
+}
 
 async function check(): Promise<void> {
   const answers = await Promise.allSettled(RELEASE_SERVICES.split(',').map((name) => resolver.resolve4(name)));

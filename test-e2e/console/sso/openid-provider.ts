@@ -73,7 +73,9 @@ export async function startOpenIdProvider(directory: string) {
   );
   provider.on('refresh_token.destroyed', ({ accountId }) => state.revoked.push(accountId));
   const serve = provider.callback();
-  forBrokers.on('request', (request, response) => void serve(request, response));
+  forBrokers.on('request', (request, response) => {
+    serve(request, response).catch((error: unknown) => response.writeHead(500).end(String(error)));
+  });
   server.on('request', (request, response) => {
     const fail = (error: unknown): unknown => response.writeHead(500).end(String(error));
     if (state.isDown) response.destroy();

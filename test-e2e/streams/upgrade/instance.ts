@@ -1,4 +1,5 @@
 /** One instance, in this version or an old one. It prints the number of its running tasks, and closes at SIGTERM. */
+import { once } from 'node:events';
 import { createClient } from '@moldau/client';
 import { int64, streams, string, topic, tumbling, windowed } from '@moldau/streams';
 
@@ -16,5 +17,6 @@ const app = await builder.run({ applicationId: 'shop', client, stateDirectory, s
 const tell = () =>
   process.stdout.write(`${app.state} ${app.tasks().filter(({ state }) => state === 'running').length}\n`);
 setInterval(tell, 100).unref();
-process.once('SIGTERM', () => void app.close());
+await Promise.race([once(process, 'SIGTERM'), app.closed]);
+await app.close();
 await app.closed;

@@ -1,4 +1,5 @@
 /** An application with tables, in this version or an old one. It prints how many records it has restored, and closes at SIGTERM. */
+import { once } from 'node:events';
 import { createClient } from '@moldau/client';
 import { int64, streams, string, topic } from '@moldau/streams';
 
@@ -26,5 +27,6 @@ const tell = () => {
   process.stdout.write(`${app.state}, restored ${restored}\n`);
 };
 setInterval(tell, 100).unref();
-process.once('SIGTERM', () => void app.close());
+await Promise.race([once(process, 'SIGTERM'), app.closed]);
+await app.close();
 await app.closed;

@@ -18,12 +18,12 @@ import {
   RpcError,
   type RpcListenOptions,
 } from '@moldau/base';
+import { stopForBug } from '../stop-for-bug.ts';
 import { type Arrival, connectionKey, type TlsListenerOptions } from '../tls/tls-acceptor.ts';
 import { AUTHORIZATION_HEADER } from './call-credentials.ts';
 import { rejectionStatus } from './close-reason.ts';
 import { misdirectionOf } from './expected-node.ts';
 import { widen } from './grpc-options.ts';
-import { stopForBug } from './stop-for-bug.ts';
 
 interface Connection {
   readonly arrival: Arrival;

@@ -13,6 +13,7 @@ import {
   type RpcHandler,
   type RpcListenOptions,
 } from '@moldau/base';
+import { stopForBug } from '../stop-for-bug.ts';
 import type { Admission, NodeCaller } from './admission.ts';
 import type { ServerCall } from './call.ts';
 import { failedStatus, rejectionStatus, requestErrorStatus } from './close-reason.ts';
@@ -22,7 +23,6 @@ import { CLIENT_ID_HEADER, FORWARDED_FOR_HEADER } from './grpc-options.ts';
 import type { Fields } from './lean/frames.ts';
 import { asBuffer, asBytes, same } from './message-bytes.ts';
 import { ServerStream } from './server-stream.ts';
-import { stopForBug } from './stop-for-bug.ts';
 
 type UnaryHandler = Extract<RpcHandler, { readonly handle: unknown }>;
 type StreamHandler = Extract<RpcHandler, { readonly open: unknown }>;

@@ -91,7 +91,11 @@ export async function startQueryServer(options: QueryOptions, logger: Logger): P
       silenceMsMax: SILENCE_MS_MAX,
     },
     tls,
-    onRequest: (request, response) => void respond(request, response),
+    onRequest: (request, response) =>
+      void respond(request, response).catch((err: unknown) => {
+        logger.warn('streams.query_failed', { err });
+        response.destroy();
+      }),
   });
   const boundPort = await listener.listen({ host, port }, (error) =>
     logger.warn('streams.query_connection_failed', { err: error }),

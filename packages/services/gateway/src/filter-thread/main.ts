@@ -1,6 +1,8 @@
 /** The thread that runs the filters of one scan at a time. `scan/filter-thread.ts` is its other side. */
+
 import { parentPort, workerData } from 'node:worker_threads';
 import { present, unreachable } from '@moldau/base';
+import { stopForBug } from '@moldau/host/stop-for-bug';
 import type { FoundSource } from '../decode/schema-finder.ts';
 import { PackFilter } from '../scan/filter/pack-filter.ts';
 import type { FromThread, ToThread } from '../scan/filter/thread-messages.ts';
@@ -37,5 +39,5 @@ async function handle(message: ToThread): Promise<void> {
   }
 }
 
-// A failure is a bug. As an unhandled rejection it ends the thread, and with it the scan.
-port.on('message', (message: ToThread) => void handle(message));
+// A failure is a bug. It ends the thread, and with it the scan.
+port.on('message', (message: ToThread) => void handle(message).catch(stopForBug));

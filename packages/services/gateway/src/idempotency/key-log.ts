@@ -2,9 +2,11 @@
  * The log of the idempotency keys: partition 0 of one topic. The key of a record is its event as four words, and the
  * value of a receipt is the response.
  */
+
 import type { Logger } from '@moldau/base';
 import { type Client, type Message, MoldauError } from '@moldau/client';
 import { createTopicIfMissing, TopicStore } from '@moldau/client/parts';
+import { stopForBug } from '@moldau/host/stop-for-bug';
 import { KEY_KEPT_MS, type KeyEvent, KeyTable } from './key-table.ts';
 
 export const KEY_TOPIC = '_moldau-idempotency';
@@ -68,7 +70,7 @@ export class KeyLog {
   async responseAt(offset: number): Promise<Uint8Array> {
     const assignments = [{ topic: KEY_TOPIC, partition: 0, from: BigInt(offset) }];
     const consumer = this.#client.consumer({ assignments, prefetchBytes: 65_536 });
-    const timer = setTimeout(() => void consumer.close(), CALL_MS_MAX);
+    const timer = setTimeout(() => void consumer.close().catch(stopForBug), CALL_MS_MAX);
     try {
       for await (const { value } of consumer) if (value !== null) return value;
       throw new MoldauError('TIMED_OUT', `${KEY_TOPIC} was not read in time`);

@@ -3,8 +3,10 @@
  * In the main thread, every library that a filter calls would have to count its steps. The main thread still reads the
  * records, so that no other thread needs the viewer's login. All scans of a server share one core for that.
  */
+
 import { Worker } from 'node:worker_threads';
 import { assert } from '@moldau/base';
+import { stopForBug } from '@moldau/host/stop-for-bug';
 import { HttpError } from '@moldau/http';
 import type { SchemaFinder } from '../decode/schema-finder.ts';
 import { FILTER_ENTRY_FILE } from '../filter-entry-file.ts';
@@ -127,11 +129,15 @@ export class FilterThreads {
 
   async giveBack(thread: FilterThread): Promise<void> {
     if (!thread.isIdle || this.#idle !== undefined || this.#isClosed) await thread.close();
-    else this.#idle = { thread, timer: setTimeout(() => void this.#takeIdle()?.close(), IDLE_MS_MAX) };
+    else this.#idle = { thread, timer: setTimeout(() => void this.#closeIdle().catch(stopForBug), IDLE_MS_MAX) };
   }
 
   async close(): Promise<void> {
     this.#isClosed = true;
+    await this.#closeIdle();
+  }
+
+  async #closeIdle(): Promise<void> {
     await this.#takeIdle()?.close();
   }
 

@@ -1,5 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { Logger } from '@moldau/base';
+import { stopForBug } from '@moldau/host/stop-for-bug';
 import type { Certificate, ServerTls } from './listen-options.ts';
 
 /** As the default of `ssl.reload.interval.ms` of a node. */
@@ -30,6 +31,6 @@ export function followRenewals(
     // This does not revive a timer that is cleared.
     timer.refresh();
   };
-  const timer = setTimeout(() => void check(), READ_EVERY_MS).unref();
+  const timer = setTimeout(() => void check().catch(stopForBug), READ_EVERY_MS).unref();
   return () => clearTimeout(timer);
 }

@@ -3,8 +3,10 @@
  *
  * Arguments: addresses of brokers, the queue, its partitions. Each line of standard output is an `AttemptReport`.
  */
+
 import process from 'node:process';
 import { createClient } from '@moldau/client';
+import { stopForBug } from '@moldau/host/stop-for-bug';
 import { jobKindOf } from '../scenarios/content.ts';
 import { securityOfParent } from '../shared-security.ts';
 import { type AttemptReport, declaredQueue } from '../workloads/declared-queue.ts';
@@ -27,5 +29,5 @@ const worker = client.worker(declaredQueue(name, Number(partitions)), { concurre
   await new Promise((resolve) => process.stdout.write(`${JSON.stringify(report)}\n`, resolve));
   if (!report.isDone) throw new Error(`the job is ${kind}`);
 });
-process.once('SIGTERM', () => void worker.close());
+process.once('SIGTERM', () => void worker.close().catch(stopForBug));
 await worker.closed;

@@ -4,8 +4,10 @@
  *
  * Arguments: addresses of brokers, input topic, output topic, state directory.
  */
+
 import process from 'node:process';
 import { createClient } from '@moldau/client';
+import { stopForBug } from '@moldau/host/stop-for-bug';
 import { streams, string, topic } from '@moldau/streams';
 import { securityOfParent } from '../shared-security.ts';
 
@@ -32,5 +34,5 @@ await using app = await builder.run({
   stateDirectory,
   commitIntervalMs: COMMIT_MS,
 });
-process.once('SIGTERM', () => void app.close());
+process.once('SIGTERM', () => void app.close().catch(stopForBug));
 await app.closed;

@@ -1,6 +1,7 @@
 import { present } from '@moldau/base';
 import { createClient } from '@moldau/client';
 import { pinoLogger } from '@moldau/host';
+import { stopForBug } from '@moldau/host/stop-for-bug';
 import { moldauCommand, runMoldau } from '../own-cluster/own-cluster.ts';
 import type { LoadSpec } from '../scenarios/scenario.ts';
 import { until } from '../waiting.ts';
@@ -29,7 +30,7 @@ export async function mirror(spec: LoadSpec, context: WorkloadContext): Promise<
     clientId: 'chaos',
     logger: pinoLogger({ level: 'error' }),
   });
-  signal.addEventListener('abort', () => void client.close({ drain: false }), { once: true });
+  signal.addEventListener('abort', () => void client.close({ drain: false }).catch(stopForBug), { once: true });
   const watch = new OutputWatch(
     client,
     { topic, partitions: spec.partitions, signal },

@@ -1,4 +1,5 @@
 import path from 'node:path';
+import { stopForBug } from '@moldau/host/stop-for-bug';
 import type { ExitVerdict } from '../exits.ts';
 import { type ProcessorCommand, ProcessorProcess } from './pipeline/processor-process.ts';
 import type { WorkloadContext } from './workload.ts';
@@ -16,7 +17,7 @@ export function startProgram(name: string, command: ProcessorCommand, context: W
     },
   );
   program.start();
-  signal.addEventListener('abort', () => void program.kill(), { once: true });
+  signal.addEventListener('abort', () => void program.kill().catch(stopForBug), { once: true });
   return program;
 }
 

@@ -84,15 +84,15 @@ function tapHandler(handler: RpcHandler, address: string, tap: Tap, timers: Pick
       if (heldMs > 0) await new Promise<void>((resolve) => timers.after(heldMs, resolve));
       const answered = tap.asked?.(method.path, request, address);
       const delayMs = tap.repeats?.(method.path, request);
-      const repeat = async (): Promise<void> => {
-        try {
-          await handle(request, context);
-        } catch (error) {
-          // A rejection is a response too.
-          if (!(error instanceof RequestError)) throw error;
-        }
+      const repeat = async (): Promise<unknown> => await handle(request, context);
+      const failed = (error: unknown): void => {
+        // A rejection is a response too. Any other error is a bug, which a timer throws outside the promise.
+        if (error instanceof RequestError) return;
+        timers.after(0, () => {
+          throw error;
+        });
       };
-      if (delayMs !== undefined) timers.after(delayMs, () => void repeat());
+      if (delayMs !== undefined) timers.after(delayMs, () => void repeat().catch(failed));
       const response = await handle(request, context);
       answered?.(response);
       return response;

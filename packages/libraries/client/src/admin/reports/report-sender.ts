@@ -64,7 +64,11 @@ export class ReportSender implements Reporter {
     const next = (): void => {
       if (this.#ending === undefined) this.#timer = this.#lookAfter(this.#refusal ? REFUSED_PAUSE_MS : LOOK_EVERY_MS);
     };
-    return this.#parts.timers.after(delayMs, () => void this.#look().catch(this.#refused).then(next));
+    const failed = (error: unknown): void => {
+      this.#refused(error);
+      next();
+    };
+    return this.#parts.timers.after(delayMs, () => void this.#look().then(next, failed));
   }
 
   async #look(): Promise<void> {

@@ -183,8 +183,8 @@ export class Standby {
     };
     const look = (): void =>
       void this.#look(side)
-        .catch(failed)
-        .then(() => this.#watch(side));
+        .finally(() => this.#watch(side))
+        .catch(failed);
     this.#timers.set(side, backgroundTimers.after(isRejected ? REJECTED_PAUSE_MS : ASK_EVERY_MS, look));
   }
 

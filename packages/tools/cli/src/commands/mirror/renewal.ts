@@ -1,6 +1,8 @@
 /** A client keeps the certificates of its start, so a copier ends when they are renewed, and its supervisor restarts it. */
+
 import { createHash } from 'node:crypto';
 import type { Logger } from '@moldau/base';
+import { stopForBug } from '@moldau/host/stop-for-bug';
 import { CliError } from '../../cli-error.ts';
 import { commandConfigFiles } from '../../connection/command-config.ts';
 import { ProfileStore } from '../../connection/profile-store.ts';
@@ -53,8 +55,7 @@ export async function watchRenewal(
     logger.info('a certificate file has changed: the copier ends, so that its next start reads it', { file });
     ended.abort();
   };
-  // A rejection is a bug, and ends the process.
-  const timer = setTimeout(() => void check(), everyMs);
+  const timer = setTimeout(() => void check().catch(stopForBug), everyMs);
   return {
     signal: ended.signal,
     [Symbol.dispose]: () => {

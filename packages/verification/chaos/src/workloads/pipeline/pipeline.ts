@@ -1,5 +1,6 @@
 import path from 'node:path';
 import { present } from '@moldau/base';
+import { stopForBug } from '@moldau/host/stop-for-bug';
 import { processorCommand } from '../../processor-command.ts';
 import type { PipelineSpec } from '../../scenarios/scenario.ts';
 import { until } from '../../waiting.ts';
@@ -52,7 +53,7 @@ export async function pipeline(spec: PipelineSpec, context: WorkloadContext): Pr
     await kills.stop();
     await Promise.all(processors.map((processor) => processor.kill()));
   };
-  signal.addEventListener('abort', () => void killAll(), { once: true });
+  signal.addEventListener('abort', () => void killAll().catch(stopForBug), { once: true });
   const produced = await produce(spec, context);
   // Aborted transactions are counted at the end, which needs the whole log.
   const counter = spec.kind === 'pipeline' && spec.retentionMs === 0 ? new TransactionCounter() : undefined;
