@@ -121,6 +121,8 @@ export class RunningTask {
       partition,
       partitionCountOf: (source) => context.plan.topic(context.plan.names.of(source)).partitionCount,
       time: timeHostOf(context, reports),
+      isCompacted: ({ topic, offset }) =>
+        this.#queues.some((each) => each.topic === topic && offset < each.cleanOffset),
       wallClockMs: () => context.clock.wallMs(),
       store: (name) =>
         state !== undefined && subtopology.stores.some((each) => each.name === name)

@@ -14,6 +14,7 @@ const IDLE_COMMIT_MS = 60_000;
  */
 export class SourceHistory implements HistoryCheck {
   readonly #copy: CopyHistory;
+  readonly #queue: SourceQueue;
   #mark: HistoryMark;
   #missedDeletionsAtMs: number | undefined;
   /** An acceptance holds for what the first fetch shows. */
@@ -21,10 +22,9 @@ export class SourceHistory implements HistoryCheck {
   #isBroken = false;
 
   /** @throws TopologyError if the topic was created again */
-  constructor(
-    { settings, logger, counters, clock, plan, fail }: Context,
-    { topic, partition, offset, metadata }: SourceQueue,
-  ) {
+  constructor({ settings, logger, counters, clock, plan, fail }: Context, queue: SourceQueue) {
+    const { topic, partition, offset, metadata } = queue;
+    this.#queue = queue;
     const { applicationId, client } = settings;
     const { streamTimeMs, cleanOffset, currentAtMs, missedDeletionsAtMs, accepted } = decodeMetadata(metadata);
     this.#mark = { cleanOffset, currentAtMs };
@@ -67,6 +67,7 @@ export class SourceHistory implements HistoryCheck {
   admit(range: FetchedRange): ReturnType<HistoryCheck['admit']> {
     const verdict = this.#isBroken ? 'later' : this.#copy.admit(range);
     if (verdict === 'take') this.#isAccepted = false;
+    this.#queue.cleanOffset = BigInt(range.purge?.cleanOffset ?? 0);
     return this.#isBroken ? 'later' : verdict;
   }
 

@@ -39,6 +39,8 @@ export class SourceQueue implements PartitionName {
   offset: bigint;
   bytes = 0;
   isPaused = false;
+  /** Compaction has left only the last record of each key below it. Only Moldau's brokers tell it, and only for tables. */
+  cleanOffset = 0n;
   /** Event time of the first record, once it is known. */
   headTimeMs: number | undefined;
   /** The metadata of its last commit. */
@@ -93,6 +95,11 @@ export class SourceQueue implements PartitionName {
   /** Whether it has records, of which none may be processed yet. */
   get isHolding(): boolean {
     return false;
+  }
+
+  /** Whether its head goes before all other sources. Only at the end of the compacted rows is it known who had none. */
+  get isLoading(): boolean {
+    return this.#aheadMs > 0 && (this.#first?.offset ?? this.cleanOffset) < this.cleanOffset;
   }
 
   /** A place that none of its further records is before. */

@@ -80,6 +80,10 @@ export class TaskOrder {
     let least = BEFORE_ALL;
     for (const queue of queues) {
       const place = queue.placeHead(this.#task);
+      if (place !== undefined && queue.isLoading) {
+        this.#place = place;
+        return queue;
+      }
       if (place === undefined || (first !== undefined && comparePlaces(place, least) >= 0)) continue;
       first = queue;
       least = place;

@@ -134,6 +134,8 @@ function pastRows<V>(
       const old =
         row.value === null ? undefined : { bytes: row.encoded ?? encode(row.value), timestamp: row.timestamp };
       history.note(row.storeKey, old, timestamp);
+      if (task.input !== undefined && task.host.isCompacted?.(task.input))
+        history.noteCompacted(row.storeKey, timestamp, { isDeleted: next === null });
       if (timestamp >= row.joinedMs) return;
       // A record that is far ahead of its stream and of the table has a wrong clock, and must cost only itself.
       if (row.joinedMs > Math.max(timestamp, streamsMs()) + GRACE_MS_DEFAULT) row.joinedMs = -1;

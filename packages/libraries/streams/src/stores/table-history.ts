@@ -22,7 +22,10 @@ export class TableHistory {
   readonly #newest: StoredNumber;
   /** It has all spans that end after this time. */
   readonly #completeFrom: StoredNumber;
-  /** The table may be older than its history. Before this time, a key that has no row now counts as one that had none. */
+  /**
+   * Rows may be missing before this time, because the table is older than its history, or was compacted. A key that has
+   * had no row since then counts as one that had none.
+   */
   readonly #began: StoredNumber;
   /** Their difference is the number of entries. */
   readonly #added: StoredNumber;
@@ -37,8 +40,7 @@ export class TableHistory {
     this.#added = new StoredNumber(this.#store, 'sequence');
     this.#removed = new StoredNumber(this.#store, 'removed');
     this.#began = new StoredNumber(this.#store, 'began');
-    const presentMs = Math.floor(task.host.time.horizonMs()) - FUTURE_MS_MAX;
-    if (this.#began.value < 0) this.#began.raise(Math.max(0, Math.min(task.streamTimeMs, presentMs)));
+    if (this.#began.value < 0) this.#began.raise(this.#pastMs(task.streamTimeMs));
     // Expiry changes a stored number, so it comes before the numbers are written.
     task.onFlush.write.unshift(() => {
       const isFull = this.#added.value - this.#removed.value > WAITING_COUNT_MAX;
@@ -52,10 +54,17 @@ export class TableHistory {
    * replaced, and `unknown` if that time is too long ago.
    */
   at(key: Uint8Array, timeMs: number, hasRow: boolean): Uint8Array | undefined | 'unknown' {
-    if (timeMs < this.#completeFrom.value || (hasRow && timeMs < this.#began.value)) return 'unknown';
-    if (timeMs >= this.#newest.value) return undefined;
-    const [first] = this.#endingAfter(key, timeMs);
-    return first?.value;
+    if (timeMs < this.#completeFrom.value) return 'unknown';
+    const [first] = timeMs < this.#newest.value ? this.#endingAfter(key, timeMs) : [];
+    return timeMs < this.#began.value && (hasRow || first !== undefined) ? 'unknown' : first?.value;
+  }
+
+  /** Notes that compaction may have removed rows which a key had before this time. */
+  noteCompacted(key: Uint8Array, timeMs: number, { isDeleted }: { readonly isDeleted: boolean }): void {
+    const untilMs = this.#pastMs(timeMs);
+    this.#began.raise(untilMs);
+    // An empty span shows that the key had a row.
+    if (isDeleted && this.#store.get(entryKey(key, untilMs)) === undefined) this.#add(key, untilMs, pack(untilMs));
   }
 
   /** Notes an update of a key. @param old the row that it replaces */
@@ -72,6 +81,11 @@ export class TableHistory {
       this.#removed.raise(this.#removed.value + 1);
       if (numberAt(value, 0) < timeMs) this.#add(key, timeMs, value);
     }
+  }
+
+  /** A clock that is ahead must not make the present unknown. */
+  #pastMs(timeMs: number): number {
+    return Math.max(0, Math.min(timeMs, Math.floor(this.#store.task.host.time.horizonMs()) - FUTURE_MS_MAX));
   }
 
   #endingAfter(key: Uint8Array, timeMs: number): ReturnType<typeof timeEntries> {

@@ -60,6 +60,8 @@ export interface TaskHost {
   readonly warnOfFrame?: FrameWarning;
   /** Only for a global table: whether it still reads what its topic had at the start. */
   readonly isLoading?: () => boolean;
+  /** Whether compaction may have removed older records of the key of this input. */
+  readonly isCompacted?: (input: Message) => boolean;
   wallClockMs(): number;
   /** Returns a store of this subtopology, or a global store. */
   store(name: string): ByteStore;

@@ -242,6 +242,34 @@ describe('a stream joins a table on a cluster', () => {
     expect(on.results.length + metric(app, 'dropped_records_total')).toBe(2);
   });
 
+  test('a record whose row was compacted away is a dead letter, and a guest is none', async () => {
+    const on = await prepared();
+    const users = topic('users', string(), string());
+    const configs = { 'cleanup.policy': 'compact', 'segment.bytes': '4096' };
+    await on.cluster.createTopic(users.name, { partitions: 3, configs });
+    const send = (to: typeof users, key: string, value: string | null, minute: number) =>
+      on.producer.send(to.name, { key, value, partition: 0, timestamp: BASE_MS + 60_000 * minute });
+    for (const key of ['same', 'moved', 'deleted']) await send(users, key, 'Old', 0);
+    await send(users, 'moved', 'New', 30);
+    await send(users, 'deleted', null, 30);
+    await until(async () => {
+      for (let count = 0; count < 3; count++) await send(users, 'other', 'x'.repeat(3_000), 30);
+      await on.cluster.clock.advance(60_000);
+      await using reader = on.client.consumer({ assignments: [{ topic: users.name, from: 'earliest' }], until: 'end' });
+      return (await Array.fromAsync(reader)).map(({ offset }) => offset).slice(0, 2);
+    }).toEqual([0n, 3n]);
+    for (const key of ['same', 'moved', 'deleted', 'guest']) await send(WORDS, key, key, 10);
+    for (const key of ['moved', 'deleted']) await send(WORDS, key, key, 40);
+    const builder = streams();
+    const custom = { partitioner: 'custom' } as const;
+    builder.stream(WORDS, custom).leftJoinTable(builder.table(users, custom), pair).to(OUT);
+    const app = await on.run(builder);
+    await until(() => on.values().sort()).toEqual(['deleted_', 'guest_', 'movedNew', 'sameOld']);
+    await app.caughtUp();
+    const letters = on.watch('app-dead-letters', string());
+    await until(() => letters.map(({ value }) => value)).toEqual(['moved', 'deleted']);
+  });
+
   test('a reset names a compacted table as a loss only if it is joined', async () => {
     const on = await prepared();
     const builder = streams();

@@ -109,7 +109,7 @@ function drawSetting(seed: number, random: SimRandom): Setting {
   const unitMs = random.chance(0.5) ? TICK_MS : 4_000;
   const parts = new Parts(random, {
     unitMs,
-    isOneToOne: trouble === 'late records' || trouble === 'wrong clock',
+    isOneToOne: ['late records', 'wrong clock', 'pause with losses'].includes(trouble),
     hasOrder: !(isLive && isUnordered(trouble)),
   });
   const plan = kind.draw(parts);
@@ -172,8 +172,6 @@ function drawInputs(setting: Setting, random: SimRandom): Input[][] {
   const traffic = drawTraffic(setting, random, { startMs, count });
   for (const [index, input] of traffic.entries()) {
     const part = Math.floor((index * parts.length) / traffic.length);
-    // Compaction removes the old rows that such a record would have to meet.
-    if (isCompacted(setting) && (part === 1 || part === 2) && roleOf(setting, input) === 'stream') continue;
     parts[part]?.push({ ...input, timeMs: input.timeMs + Math.max(0, part - 1) * PAUSE_MS });
   }
   const endMs = Math.max(...parts.flat().map((it) => (it.isAhead ? 0 : it.timeMs))) + closingMs;

@@ -43,6 +43,7 @@ describe('streams and the batch model', () => {
     [109, 'stops', 'by retention'],
     [263, 'stops', 'has missed deletions'],
     [201, 'letters', 'a'],
+    [560, 'letters', 'a'],
   ] as const)('the trouble of seed %i has an effect: its %s', async ([seed, part, text]) => {
     expect((await runOnCluster(drawCase(seed)))[part][0]).toContain(text);
   });

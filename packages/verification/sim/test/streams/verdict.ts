@@ -27,7 +27,8 @@ export function faultOf(of: Case, { outputs, letters, stops, forgotten }: Outcom
     const input = of.inputs.find(({ value }) => value === inputIn(letter));
     if (input === undefined) return `the dead letter ${JSON.stringify(letter)} is no input`;
     if (dead.has(input)) return `${input.value} is a dead letter twice`;
-    if (!mayBeDead(of, input)) return `${input.value} is a dead letter, and not later than the grace`;
+    if (!mayBeDead(of, input) && !mayLackRow(of, input, forgotten))
+      return `${input.value} is a dead letter, and not later than the grace`;
     dead.add(input);
   }
   const counted = of.inputs.filter((input) => !dead.has(input));
@@ -95,6 +96,12 @@ function mayBeDead({ plan, inputs, graceMs, isLive }: Case, input: Input): boole
   const reachedMs = Math.max(...times.slice(isLive ? 0 : index, index + 1));
   const hasGrace = stepsOf(plan).some(({ step }) => ['windows', 'joinStream', 'joinTable'].includes(step));
   return hasGrace && reachedMs - input.timeMs > graceMs;
+}
+
+/** Compaction does not tell whose rows it has removed, so any that it has passed may have had an older one. */
+function mayLackRow({ unattended }: Case, input: Input, forgotten: readonly Input[]): boolean {
+  const hasNewerRow = unattended.some(({ isJoined, timeMs }) => isJoined && timeMs > input.timeMs);
+  return hasNewerRow && forgotten.some(({ isJoined }) => isJoined);
 }
 
 function firstDifference(expected: readonly string[], found: readonly string[]): string | undefined {
