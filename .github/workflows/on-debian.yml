@@ -38,8 +38,7 @@ jobs:
           DEBIAN_FRONTEND: noninteractive
         run: |
           apt-get -q update
-          apt-get -q -y --no-install-recommends install \
-            docker.io iproute2 maven nftables openjdk-17-jdk-headless procps python3-venv systemd tini zstd
+          apt-get -q -y --no-install-recommends install docker.io iproute2 nftables procps systemd tini zstd
 
       - uses: actions/checkout@v5
         with:
@@ -52,6 +51,15 @@ jobs:
           micromamba-version: 2.9.0-0
           init-shell: none
           generate-run-shell: false
+
+      # Those of Debian 12 are too old. Only these programs are linked, so that the others hide none of Debian's.
+      - name: Install Java, Maven and Python
+        run: |
+          python=$(cat .python-version)
+          micromamba create -q -y -p /opt/languages --override-channels -c conda-forge openjdk=25 maven "python=$python"
+          for program in jar java javac keytool mvn python3 "python$python"; do
+            ln -s "/opt/languages/bin/$program" /usr/local/bin
+          done
 
       - name: Prepare the checkout
         id: prepare

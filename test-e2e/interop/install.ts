@@ -2,10 +2,11 @@ import { existsSync, symlinkSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import process from 'node:process';
 import { fileURLToPath } from 'node:url';
-import { downloadFolder, ensureJars, KAFKA_VERSION } from '@moldau/harness';
+import { downloadFolder, ensureJars, JAVA_NATIVE_ACCESS, KAFKA_VERSION } from '@moldau/harness';
 import { DevError } from '@moldau/local-cluster';
 import { installDebian } from '../support/debian.ts';
 import { cached, type Installed, programsIn, step, withPrograms } from '../support/installed.ts';
+import { installPython } from '../support/python.ts';
 import type { Command } from './client-process.ts';
 
 /*
@@ -26,28 +27,24 @@ export const PROGRAMS: string = fileURLToPath(new URL('clients', import.meta.url
  * include.
  */
 const PYPI = [
-  'confluent-kafka==2.16.1',
+  'confluent-kafka==2.16.2',
   'kafka-python==3.0.13',
   'python-snappy==0.7.3',
   'lz4==4.4.5',
-  'zstandard==0.25.0',
+  'zstandard==0.26.0',
 ];
-const NPM = ['kafkajs@2.2.4', '@platformatic/kafka@2.12.1', 'kafkajs-snappy@1.1.0', 'lz4-napi@2.10.0'];
+const NPM = ['kafkajs@2.2.4', '@platformatic/kafka@2.20.0', 'kafkajs-snappy@1.1.0', 'lz4-napi@2.10.0'];
 /** The Debian release determines the version. */
 const DEBIAN = ['kcat'];
 /** Kafka's tools, which include its client. */
-const MAVEN = [`org.apache.kafka:kafka-tools:${KAFKA_VERSION}`, 'org.slf4j:slf4j-simple:1.7.36'];
+const MAVEN = [`org.apache.kafka:kafka-tools:${KAFKA_VERSION}`];
 const MAVEN_STREAMS = [
   `org.apache.kafka:kafka-streams:${KAFKA_VERSION}`,
   `org.apache.kafka:kafka-streams-test-utils:${KAFKA_VERSION}`,
-  'org.slf4j:slf4j-simple:1.7.36',
 ];
 
-/** Modules that must import successfully before the install counts as complete. */
-const PYTHON_MODULES = 'confluent_kafka, kafka, snappy, lz4.frame, zstandard';
-
 const PROGRAMS_JAR = 'programs.jar';
-const CLASS_ARCHIVE = 'classes.jsa';
+const AOT_CACHE = 'classes.aot';
 
 export interface InstalledClients {
   readonly python: Installed;
@@ -68,7 +65,7 @@ export async function installClients(): Promise<InstalledClients> {
 }
 
 export function installPythonClients(): Promise<Installed> {
-  return cached(downloadFolder('python', PYPI), installPython);
+  return installPython('clients', PYPI);
 }
 
 export function installKcat(): Promise<Installed> {
@@ -81,18 +78,6 @@ export function installKcat(): Promise<Installed> {
 /** Returns a folder with our programs, whose parent has the `node_modules` with the clients. */
 async function installNpmClients(): Promise<Installed> {
   return await withPrograms(await cached(downloadFolder('npm', NPM), installNpm), programsIn(PROGRAMS, '.mjs'));
-}
-
-/** `modules` must import. */
-export async function installPython(
-  folder: string,
-  packages: readonly string[] = PYPI,
-  modules: string = PYTHON_MODULES,
-): Promise<void> {
-  await step('python3', ['-m', 'venv', folder]);
-  const python = pythonIn(folder);
-  await step(python.program, ['-m', 'pip', 'install', '--quiet', '--only-binary', ':all:', ...packages]);
-  await step(python.program, ['-c', `import ${modules}`], python.env);
 }
 
 export async function installFromNpm(folder: string, packages: readonly string[]): Promise<void> {
@@ -121,7 +106,7 @@ export function installKafkaStreams(): Promise<Installed> {
 /**
  * Installs the jars, and compiles our programs once for each content.
  *
- * @param warmUp a program whose classes go into an archive, from which each later JVM loads them faster
+ * @param warmUp a program whose classes go into an ahead-of-time cache, from which each later JVM loads them faster
  */
 export async function installJars(
   wanted: { name: string; packages: readonly string[] },
@@ -138,10 +123,10 @@ export async function installJars(
       const classes = path.join(folder, 'classes');
       await step('javac', [quick, '-cp', path.join(jars, '*'), '-d', classes, ...files]);
       if (warmUp === undefined) return;
-      // An archive takes classes only from jars.
+      // The cache takes classes only from jars.
       await step('jar', ['--create', '--file', path.join(folder, PROGRAMS_JAR), '-C', classes, '.']);
       await step('java', [
-        `-XX:ArchiveClassesAtExit=${path.join(folder, CLASS_ARCHIVE)}`,
+        `-XX:AOTCacheOutput=${path.join(folder, AOT_CACHE)}`,
         ...javaOptions(folder, PROGRAMS_JAR),
         warmUp,
       ]);
@@ -154,9 +139,9 @@ export async function installJars(
 
 /** Runs a class of Kafka or of our own program, as Kafka's shell scripts do. Its log output is disabled. */
 export function javaIn(folder: string, name: string): Command {
-  const archive = path.join(folder, CLASS_ARCHIVE);
-  const options = existsSync(archive)
-    ? [`-XX:SharedArchiveFile=${archive}`, ...javaOptions(folder, PROGRAMS_JAR)]
+  const cache = path.join(folder, AOT_CACHE);
+  const options = existsSync(cache)
+    ? [`-XX:AOTCache=${cache}`, ...javaOptions(folder, PROGRAMS_JAR)]
     : javaOptions(folder, 'classes');
   return { program: 'java', first: [...options, name], env: {} };
 }
@@ -165,9 +150,9 @@ export function javaIn(folder: string, name: string): Command {
 function javaOptions(folder: string, programs: string): string[] {
   const classPath = [path.join(folder, programs), path.join(folder, 'jars', '*')].join(path.delimiter);
   const quick = ['-Xmx256m', '-XX:TieredStopAtLevel=1', '-XX:+UseSerialGC', '-XX:-UsePerfData'];
-  // The JVM ignores an archive that another version has written. Its warning must not mix with the program's output.
+  // The JVM ignores a cache that another version has written. Its warning must not mix with the program's output.
   const quiet = ['-Xlog:disable', '-Xlog:all=warning:stderr', '-Dorg.slf4j.simpleLogger.defaultLogLevel=off'];
-  return [...quick, ...quiet, '-cp', classPath];
+  return [...quick, ...quiet, JAVA_NATIVE_ACCESS, '-cp', classPath];
 }
 
 /** Runs Python with the installed clients. */

@@ -3,6 +3,7 @@ import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import process from 'node:process';
 import { downloadFolder, fillOnce } from '@moldau/harness';
+import { DevError } from '@moldau/local-cluster';
 
 /** Timeout of one step of one tool. */
 export const STEP_TIMEOUT_MS = 150_000;
@@ -19,6 +20,16 @@ export async function cached(folder: string, install: (folder: string) => Promis
   } catch (error) {
     if (!(error instanceof StepError)) throw error;
     process.stderr.write(`cannot install ${folder}: ${error.message}\n`);
+    return { missing: error.message };
+  }
+}
+
+/** Returns the folder that an installation of `@moldau/harness` fills, or the reason why it has failed. */
+export async function orMissing(installation: Promise<string>): Promise<Installed> {
+  try {
+    return { folder: await installation };
+  } catch (error) {
+    if (!(error instanceof DevError)) throw error;
     return { missing: error.message };
   }
 }

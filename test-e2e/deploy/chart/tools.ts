@@ -2,10 +2,10 @@
 import { existsSync } from 'node:fs';
 import path from 'node:path';
 import process from 'node:process';
-import { downloadFolder, ensureInstalled } from '@moldau/harness';
-import { DevError } from '@moldau/local-cluster';
+import { ensureInstalled } from '@moldau/harness';
 import { installConda } from '../../support/conda.ts';
-import { cached, type Installed, step } from '../../support/installed.ts';
+import { type Installed, orMissing } from '../../support/installed.ts';
+import { installPython } from '../../support/python.ts';
 
 const HELM_VERSION = '4.2.0';
 const VALIDATE_VERSION = '1.37.0';
@@ -30,14 +30,9 @@ export async function findHelm(): Promise<Program> {
   }
   if (onPath('go') === undefined) return { missing: 'there is no helm, and neither micromamba nor go to install it' };
   const module = `helm.sh/helm/v4/cmd/helm@v${HELM_VERSION}`;
-  try {
-    const wanted = { name: 'helm', packages: [module], signal: new AbortController().signal };
-    const folder = await ensureInstalled(wanted, (bin, run) => run('go', ['install', module], { GOBIN: bin }));
-    return { path: path.join(folder, 'helm') };
-  } catch (error) {
-    if (!(error instanceof DevError)) throw error;
-    return { missing: error.message };
-  }
+  const wanted = { name: 'helm', packages: [module], signal: new AbortController().signal };
+  const building = ensureInstalled(wanted, (bin, run) => run('go', ['install', module], { GOBIN: bin }));
+  return programIn(await orMissing(building), 'helm');
 }
 
 /** Arguments of Python that run kubernetes-validate. Left alone, it parses megabytes of schemas for each resource. */
@@ -51,11 +46,7 @@ sys.exit(__main__.main())`,
 
 /** Returns a Python with kubernetes-validate. The package contains the schemas of Kubernetes, so it needs no cluster. */
 export async function findKubernetesValidate(): Promise<Program> {
-  const found = await cached(downloadFolder('kubernetes-validate', [VALIDATE_VERSION]), async (folder) => {
-    await step('python3', ['-m', 'venv', folder]);
-    const wanted = ['--quiet', '--only-binary', ':all:', `kubernetes-validate==${VALIDATE_VERSION}`];
-    await step(path.join(folder, 'bin/python'), ['-m', 'pip', 'install', ...wanted]);
-  });
+  const found = await installPython('kubernetes-validate', [`kubernetes-validate==${VALIDATE_VERSION}`]);
   return programIn(found, 'bin/python');
 }
 

@@ -6,7 +6,7 @@ import { until } from '../../support/until.ts';
 import { ClientProcess } from '../client-process.ts';
 import { installJars, installPythonClients, javaIn, pythonIn } from '../install.ts';
 
-const packages = [`org.apache.kafka:kafka-clients:${KAFKA_VERSION}`, 'org.slf4j:slf4j-simple:1.7.36'];
+const packages = [`org.apache.kafka:kafka-clients:${KAFKA_VERSION}`];
 const COMMANDS = {
   java: javaIn(required(await installJars({ name: 'kafka-clients', packages }, import.meta.dirname)), 'SteadyClients'),
   librdkafka: {

@@ -13,8 +13,7 @@ import { JavaService } from './java-service.ts';
 
 const packages = [
   `org.apache.kafka:connect-runtime:${KAFKA_VERSION}`,
-  'io.debezium:debezium-connector-postgres:3.7.1.Final',
-  'org.slf4j:slf4j-simple:1.7.36',
+  'io.debezium:debezium-connector-postgres:3.8.0.Final',
 ];
 const jars = await ensureJars({ name: 'debezium', packages, signal: new AbortController().signal });
 const CONNECT = javaIn(path.join(jars, '../..'), 'org.apache.kafka.connect.cli.ConnectDistributed');

@@ -10,10 +10,9 @@ import { readValues } from '../read-values.ts';
 import { JavaService } from './java-service.ts';
 
 const packages = [
-  'org.apache.flink:flink-clients:2.2.1',
-  'org.apache.flink:flink-connector-base:2.2.1',
+  'org.apache.flink:flink-clients:2.4.0',
+  'org.apache.flink:flink-connector-base:2.4.0',
   'org.apache.flink:flink-connector-kafka:5.0.0-2.2',
-  'org.slf4j:slf4j-simple:1.7.36',
 ];
 const installed = await installJars({ name: 'flink', packages }, import.meta.dirname);
 

@@ -13,9 +13,9 @@ import { installFromNpm } from '../install.ts';
 
 const ROOT = path.join(import.meta.dirname, '../../..');
 const PACKAGES = [
-  '@nestjs/common@12.7.2',
-  '@nestjs/core@12.7.0',
-  '@nestjs/microservices@12.6.3',
+  '@nestjs/common@12.9.0',
+  '@nestjs/core@12.9.0',
+  '@nestjs/microservices@12.9.0',
   'kafkajs@2.2.4',
   'reflect-metadata@0.2.2',
   'rxjs@7.8.2',

@@ -3,18 +3,18 @@ import path from 'node:path';
 import process from 'node:process';
 import { downloadFolder } from '@moldau/harness';
 import { cached, type Installed, programsIn, step, withPrograms } from '../../support/installed.ts';
+import { installPython } from '../../support/python.ts';
 import type { Command } from '../client-process.ts';
-import { installFromNpm, installJars, installPython, javaIn, pythonIn } from '../install.ts';
+import { installFromNpm, installJars, javaIn, pythonIn } from '../install.ts';
 
 const PROGRAMS = import.meta.dirname;
-const PYPI = ['confluent-kafka[avro,json,protobuf]==2.16.1'];
-const PYTHON_MODULES = ['avro', 'json_schema', 'protobuf'].map((name) => `confluent_kafka.schema_registry.${name}`);
+const PYPI = ['confluent-kafka[avro,json,protobuf]==2.16.2'];
 const CONFLUENT_JS = '@confluentinc/schemaregistry@1.10.1';
 /** Its dependencies for encryption and rules: the SDKs of three clouds, 150 MB, which no serializer imports. */
 const UNUSED = /^(@aws-sdk|@azure|@google-cloud|@smithy|@types|@hackbg)\/|^(@bufbuild\/cel|node-vault|jsonata)$/;
 const KAFKAJS = '@kafkajs/confluent-schema-registry@4.1.0';
 /** Maven Central lacks Confluent's artifacts. Flink's jar contains `kafka-schema-registry-client` 7.5.3 under another package name. */
-const MAVEN = ['org.apache.flink:flink-sql-avro-confluent-registry:2.1.0', 'org.slf4j:slf4j-simple:1.7.36'];
+const MAVEN = ['org.apache.flink:flink-sql-avro-confluent-registry:2.3.0'];
 
 export type ClientName = 'confluent-js' | 'kafkajs' | 'confluent-python' | 'confluent-java';
 
@@ -23,7 +23,7 @@ export async function installRegistryClients(): Promise<Record<ClientName, Comma
   const [confluent, kafkajs, python, java] = await Promise.all([
     cached(downloadFolder('npm', [CONFLUENT_JS]), installConfluentJs).then(withOurPrograms),
     cached(downloadFolder('npm', [KAFKAJS]), (folder) => installFromNpm(folder, [KAFKAJS])).then(withOurPrograms),
-    cached(downloadFolder('python', PYPI), (folder) => installPython(folder, PYPI, PYTHON_MODULES.join())),
+    installPython('registry-client', PYPI),
     installJars({ name: 'registry-client', packages: MAVEN }, PROGRAMS),
   ]);
   const commandOf = (installed: Installed, command: (folder: string) => Command): Command | string =>

@@ -2,6 +2,7 @@ import { writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { DevError } from '@moldau/local-cluster';
 import { DOWNLOADS, downloadFolder, fillOnce } from './download-cache.ts';
+import { findPython, pythonVersion, requireJava } from './languages.ts';
 import { withLock } from './lock.ts';
 import { runTool } from './tool.ts';
 
@@ -12,6 +13,8 @@ import { runTool } from './tool.ts';
 
 /** Version of all Kafka packages. */
 export const KAFKA_VERSION = '4.4.0';
+/** Without a logger Kafka does not print why it fails. The API is named too, because Kafka would bring an older one. */
+const LOGGER = ['api', 'simple'].map((part) => `org.slf4j:slf4j-${part}:2.0.20`);
 /** Long, because compiling Go modules takes minutes on a busy machine. */
 const INSTALL_DEADLINE_MS = 600_000;
 
@@ -72,13 +75,25 @@ export async function ensureConda(wanted: Installation): Promise<string> {
   return path.join(folder, 'env');
 }
 
+/** Installs wheels (`name==version`) into a virtual environment, and returns its folder. @throws DevError */
+export function ensurePython(wanted: Installation): Promise<string> {
+  const name = `${wanted.name}-python${pythonVersion()}`;
+  return ensureInstalled({ ...wanted, name }, async (folder, step) => {
+    await step(await findPython(wanted.signal), ['-m', 'venv', folder]);
+    await step(path.join(folder, 'bin/pip'), ['install', '--quiet', '--only-binary', ':all:', ...wanted.packages]);
+  });
+}
+
 /**
- * Installs these jars (`group:artifact:version`) with their dependencies, and returns their class path. @throws
- * DevError if that fails
+ * Installs these jars (`group:artifact:version`) with their dependencies and a logger, and returns their class path.
+ *
+ * @throws DevError if that fails, or Java is too old
  */
 export async function ensureJars(wanted: Installation): Promise<string> {
-  const folder = await ensureInstalled(wanted, async (where, step) => {
-    writeFileSync(path.join(where, 'pom.xml'), projectOf(wanted.packages));
+  await requireJava(wanted.signal);
+  const packages = [...wanted.packages, ...LOGGER];
+  const folder = await ensureInstalled({ ...wanted, packages }, async (where, step) => {
+    writeFileSync(path.join(where, 'pom.xml'), projectOf(packages));
     const copy = ['dependency:copy-dependencies', '-DoutputDirectory=jars', '-DincludeScope=runtime'];
     await step('mvn', ['--batch-mode', '--quiet', ...copy]);
   });

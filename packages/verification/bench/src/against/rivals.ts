@@ -20,9 +20,8 @@ export function installKafka(version: string, signal: AbortSignal): Promise<stri
 
 /** Returns the packages of Maven that a node of Kafka needs, and the name of their folder. */
 export function kafkaJars(version: string): { name: string; packages: readonly string[] } {
-  const kafka = ['kafka_2.13', 'kafka-tools'].map((name) => `org.apache.kafka:${name}:${version}`);
-  // Without a logger Kafka does not print why it fails to start.
-  return { name: 'kafka', packages: [...kafka, 'org.slf4j:slf4j-simple:1.7.36'] };
+  const packages = ['kafka_2.13', 'kafka-tools'].map((name) => `org.apache.kafka:${name}:${version}`);
+  return { name: 'kafka', packages };
 }
 
 /**

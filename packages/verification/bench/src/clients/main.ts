@@ -15,7 +15,7 @@ import { printTable } from '../table.ts';
 import { CLIENTS_USAGE, type ClientsOptions, clientsOptions } from './clients-options.ts';
 
 const CLIENTS = ['moldau', 'kafkajs', '@platformatic/kafka'] as const;
-const PACKAGES = ['kafkajs@2.2.4', '@platformatic/kafka@2.12.1'];
+const PACKAGES = ['kafkajs@2.2.4', '@platformatic/kafka@2.20.0'];
 const PROGRAM = fileURLToPath(new URL('../client-run/main.ts', import.meta.url));
 /** Loads that run first and do not count. A new broker is slow until its code is compiled, which the first client would pay for. */
 const WARM_UP: readonly Measure[] = ['latency-under-load', 'produce'];

@@ -18,7 +18,7 @@ import { SystemProcess } from './system-process.ts';
 await runScript({ usage: FAULTS_USAGE, read: (argv) => faultsOptions(argv.slice(1)), run: main });
 
 async function main(options: FaultsOptions): Promise<number> {
-  const missing = missingRequirement(options.systems);
+  const missing = missingRequirement();
   if (missing) throw missing;
   const stop = new AbortController();
   const { signal } = stop;

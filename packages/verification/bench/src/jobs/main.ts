@@ -78,7 +78,7 @@ async function compare(options: JobsOptions, scenario: Scenario, run: Run, table
 
 /** Redis neither takes snapshots nor rewrites its file, which would slow it down at times. */
 async function startRedis({ data, signal, stops }: Run): Promise<{ server: Server; check(): Promise<void> }> {
-  const folder = await ensureNpm({ name: 'bullmq', packages: ['bullmq@6.9.0', 'ioredis@6.2.0'], signal });
+  const folder = await ensureNpm({ name: 'bullmq', packages: ['bullmq@6.9.14', 'ioredis@6.2.0'], signal });
   const programs = await ensureConda({ name: 'redis', packages: ['redis-server=8.8.0'], signal });
   const [port = 0] = await findFreePorts(1);
   const settings = {

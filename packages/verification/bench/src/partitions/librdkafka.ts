@@ -1,9 +1,9 @@
 import path from 'node:path';
-import { ensureInstalled } from '@moldau/harness';
+import { ensurePython } from '@moldau/harness';
 import { LoadProcess } from '../against/clients/load-process.ts';
 import type { Target } from './loads.ts';
 
-const PACKAGES = ['confluent-kafka==2.16.1'];
+const PACKAGES = ['confluent-kafka==2.16.2'];
 const PROGRAM = path.join(import.meta.dirname, 'librdkafka-rounds.py');
 const ROUND_DEADLINE_MS = 300_000;
 
@@ -32,13 +32,5 @@ export async function startLibrdkafka(bootstrap: readonly string[], targets: rea
 
 /** Returns the path of a Python that has librdkafka. @throws DevError */
 export async function installLibrdkafka(signal: AbortSignal): Promise<string> {
-  const folder = await ensureInstalled({ name: 'librdkafka', packages: PACKAGES, signal }, async (where, step) => {
-    await step('python3', ['-m', 'venv', where]);
-    await step(pythonIn(where), ['-m', 'pip', 'install', '--quiet', '--only-binary', ':all:', ...PACKAGES]);
-  });
-  return pythonIn(folder);
-}
-
-function pythonIn(folder: string): string {
-  return path.join(folder, 'bin', 'python');
+  return path.join(await ensurePython({ name: 'librdkafka', packages: PACKAGES, signal }), 'bin/python');
 }

@@ -5,7 +5,7 @@ import path from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { type Client, createClient, string } from '@moldau/client';
-import { ensureJars, KAFKA_VERSION, runScript } from '@moldau/harness';
+import { ensureJars, JAVA_NATIVE_ACCESS, KAFKA_VERSION, runScript } from '@moldau/harness';
 import { DevError, LocalCluster } from '@moldau/local-cluster';
 import { FigureTable } from '../figure-table.ts';
 import { checkSettings } from '../stated-settings.ts';
@@ -15,11 +15,11 @@ import { ApplicationProcess } from './application-process.ts';
 import { latencyPass } from './latency.ts';
 import { type Load, STREAMS_USAGE, type StreamsOptions, streamsOptions } from './streams-options.ts';
 
-const JARS = [`org.apache.kafka:kafka-streams:${KAFKA_VERSION}`, 'org.slf4j:slf4j-simple:1.7.36'];
+const JARS = [`org.apache.kafka:kafka-streams:${KAFKA_VERSION}`];
 const OUR_PROGRAM = fileURLToPath(new URL('../streams-run/main.ts', import.meta.url));
 const JAVA_PROGRAM = fileURLToPath(new URL('KafkaStreamsLoad.java', import.meta.url));
 /** Limits the heap. Otherwise the JVM takes a quarter of the machine's memory before it collects in earnest. */
-const JAVA_OPTIONS = ['-Xmx512m', '-Dorg.slf4j.simpleLogger.defaultLogLevel=error'];
+const JAVA_OPTIONS = ['-Xmx512m', JAVA_NATIVE_ACCESS, '-Dorg.slf4j.simpleLogger.defaultLogLevel=error'];
 const PARTITIONS = 4;
 const KEYS = 10_000;
 const VALUE_BYTES = 100;

@@ -12,7 +12,7 @@ test('benchmark of faults: it measures a hanging disk, and leaves nothing behind
   ...NIGHTLY,
   timeout: 400_000,
 }, async ({ skip }) => {
-  const missing = missingRequirement(['moldau']);
+  const missing = missingRequirement();
   if (missing) skip(missing.message);
   const child = spawn(process.execPath, [
     BENCH,

@@ -153,7 +153,7 @@ test.each([
 
 test('requirements of faults: the refusal names what is missing', () => {
   vi.stubEnv('PATH', import.meta.dirname);
-  const missing = missingRequirement(['moldau']);
+  const missing = missingRequirement();
   vi.unstubAllEnvs();
   expect(missing?.message).toMatch(/needs (root on Linux|ip \(package iproute2\), nft \(package nftables\))/);
 });

@@ -1,17 +1,18 @@
 import { fileURLToPath } from 'node:url';
-import { ensureJars, KAFKA_VERSION } from '@moldau/harness';
+import { ensureJars, JAVA_NATIVE_ACCESS, KAFKA_VERSION } from '@moldau/harness';
 import { DevError } from '@moldau/local-cluster';
 import type { WorkloadContext } from '../workload.ts';
 
 export const KAFKA_SENDER: URL = new URL('KafkaSender.java', import.meta.url);
 export const KAFKA_PROCESSOR: URL = new URL('KafkaProcessor.java', import.meta.url);
-const JARS = [`org.apache.kafka:kafka-clients:${KAFKA_VERSION}`, 'org.slf4j:slf4j-simple:1.7.36'];
+const JARS = [`org.apache.kafka:kafka-clients:${KAFKA_VERSION}`];
 /** Kafka's clients log the faults that they deal with, which do not matter here. */
 const JAVA_OPTIONS = [
   '-Xmx256m',
   '-Xms32m',
   '-XX:+UseSerialGC',
   '-XX:TieredStopAtLevel=1',
+  JAVA_NATIVE_ACCESS,
   '-Dorg.slf4j.simpleLogger.defaultLogLevel=off',
 ];
 
