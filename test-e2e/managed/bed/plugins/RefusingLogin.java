@@ -1,8 +1,4 @@
-import java.io.File;
-import java.io.IOException;
-import java.util.List;
-import java.util.Map;
-import javax.security.auth.login.AppConfigurationEntry;
+import module java.base;
 import org.apache.kafka.common.security.plain.internals.PlainServerCallbackHandler;
 
 /** The check of SASL/PLAIN. It refuses one correct login for each file in the folder `refusals`, and deletes the file. */
