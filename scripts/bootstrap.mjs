@@ -25,7 +25,7 @@ import { fileURLToPath } from 'node:url';
 import { BUILDS, hashSources, isBuilt, markBuilt, packageFolders, stampCommit } from './start/builds.mjs';
 import { onSignals, packageManagerCommand, servingEnvironment, start, whyNodeIsRefused } from './start/start.mjs';
 
-const PNPM_VERSION = '10.34.9';
+const PNPM_VERSION = '12.31.0';
 /** A lock that was not touched for this long, while this process watched it, belongs to a dead process. */
 const LOCK_SILENT_MS_MAX = 15_000;
 const LOCK_TOUCH_MS = 2_000;
@@ -295,28 +295,40 @@ async function runPnpm(what, folder, filters) {
     ...first,
     'install',
     '--frozen-lockfile',
+    // The age of each version was checked when it entered the lockfile. Another check would need the network.
+    '--trust-lockfile',
     ...filters,
     '--ignore-scripts',
     '--reporter=append-only',
     '--config.confirmModulesPurge=false',
   ];
   say(`installing ${what} with pnpm ${found ? own.stdout.trim() : PNPM_VERSION} (once for each lockfile)`);
-  const { error, code, signal, tail } = await runInstaller(tool, args, folder);
+  const { error, code, signal, tail } = await runInstaller(tool, args, folder, found ? {} : registryOfNpm());
   if (error?.code === 'ENOENT') {
-    throw new BootstrapError('neither pnpm 10 nor npx is on PATH. Install Node.js with npm and try again.');
+    throw new BootstrapError(
+      `neither pnpm ${major(PNPM_VERSION)} nor npx is on PATH. Install Node.js with npm and try again.`,
+    );
   }
   if (code !== 0) throw new BootstrapError(whyInstallFailed(error, code, signal, tail));
+}
+
+/** Returns the variable that gives pnpm the registry of npm. pnpm reads neither npm's variables nor its global file. */
+function registryOfNpm() {
+  const { status, stdout } = spawnSync(...packageManagerCommand('npm', ['config', 'get', 'registry']), {
+    encoding: 'utf8',
+  });
+  return status === 0 ? { pnpm_config_registry: stdout.trim() } : {};
 }
 
 /**
  * Runs the installer as the leader of its own process group, so that a signal to the group stops npx, its shell and
  * pnpm. Its output goes to stderr, because stdout belongs to the command that follows.
  */
-async function runInstaller(tool, args, cwd) {
+async function runInstaller(tool, args, cwd, defaults) {
   const env = Object.fromEntries(Object.entries(process.env).filter(([name]) => !CALLER_OPTIONS.test(name)));
   const child = spawn(...packageManagerCommand(tool, args), {
     cwd,
-    env,
+    env: { ...defaults, ...env },
     stdio: ['ignore', 'pipe', 'pipe'],
     detached: !windows,
   });
@@ -356,10 +368,10 @@ function stopGroup(child, signal) {
 
 function whyInstallFailed(error, code, signal, tail) {
   const ended = error?.message ?? (signal ? `ended by ${signal}` : `exit code ${code}`);
-  if (/ENOTFOUND|EAI_AGAIN|ECONNREFUSED|ECONNRESET|ETIMEDOUT|ENETUNREACH|META_FETCH_FAIL|fetch failed/.test(tail)) {
+  if (/ENOTFOUND|EAI_AGAIN|ECONNREFUSED|ECONNRESET|ETIMEDOUT|ENETUNREACH|error sending request/.test(tail)) {
     return `the install failed (${ended}): the package registry cannot be reached. Check network and proxy, then try again.`;
   }
-  if (/ENOSPC/.test(tail)) return `the install failed (${ended}): the disk is full.`;
+  if (/ENOSPC|No space left/.test(tail)) return `the install failed (${ended}): the disk is full.`;
   if (/OUTDATED_LOCKFILE/.test(tail)) {
     return `the install failed (${ended}): a package.json changed without pnpm-lock.yaml. Run: npx pnpm@${PNPM_VERSION} install`;
   }

@@ -22,9 +22,11 @@ rm -rf "$target"
 mkdir -p "$target"
 cp package.json pnpm-lock.yaml pnpm-workspace.yaml "$target"
 cd "$target"
+# pnpm reads neither npm's variables nor its global file.
+export pnpm_config_registry="${pnpm_config_registry:-$(npm config get registry)}"
 # Copies, not links into pnpm's store: the next step deletes files.
-npx --yes "$pnpm" install --prod --frozen-lockfile --package-import-method=copy --reporter=append-only \
-  --os=linux --cpu=x64 --cpu=arm64 --libc=glibc --libc=current
+npx --yes "$pnpm" install --prod --frozen-lockfile --trust-lockfile --package-import-method=copy \
+  --reporter=append-only --os=linux --cpu=x64 --cpu=arm64 --libc=glibc --libc=current
 # Sources, types, maps and the binaries of other systems are most of the bytes.
 find node_modules -type f \( -name '*.map' -o -name '*.ts' -o -name '*.[cm]ts' -o -name '*.cc' -o -name '*.h' \) -delete
 find node_modules -type d -path '*/prebuilds/*' ! -name linux-x64 ! -name linux-arm64 -prune -exec rm -r {} +

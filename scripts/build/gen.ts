@@ -1,5 +1,4 @@
-// Writes all generated code and the page of settings, and corrects the lockfile.
-import './gen-lockfile.ts';
+// Writes all generated code and the page of settings.
 import './gen-proto.ts';
 import './gen-wasm.ts';
 import './gen-well-known.ts';

@@ -23,9 +23,10 @@ const fs = require('node:fs');
 const path = require('node:path');
 if (process.argv[2] === '--version') { console.log(fs.readFileSync(path.join(__dirname, 'version'), 'utf8')); process.exit(0); }
 fs.appendFileSync('installs', process.argv.slice(2).join(' ') + '\\n');
+fs.writeFileSync('registry', process.env.pnpm_config_registry ?? '');
 fs.mkdirSync('node_modules/.bin', { recursive: true });
 const mode = fs.existsSync('mode') ? fs.readFileSync('mode', 'utf8') : '';
-if (mode === 'offline') { console.error('connect ECONNREFUSED 127.0.0.1:9'); process.exit(1); }
+if (mode === 'offline') { console.error('Failed to fetch: error sending request'); process.exit(1); }
 if (mode === 'hold') {
   fs.writeFileSync('node_modules/half', '');
   fs.watch('.', () => fs.existsSync('go') && process.exit(0));
@@ -63,7 +64,7 @@ function checkout(...installers: readonly Installer[]): MadeUpTree {
   const tree = new MadeUpTree({
     'package.json': '{ "type": "module" }',
     'pnpm-lock.yaml': 'one',
-    'bin/version': '10.0.0',
+    'bin/version': '12.0.0',
     'bin/package.json': '{ "type": "commonjs" }',
     'scripts/bootstrap.mjs': scripts('bootstrap.mjs'),
     'scripts/start/builds.mjs': scripts('start/builds.mjs'),
@@ -300,21 +301,29 @@ describe('bootstrap builds', () => {
 test('bootstrap: without pnpm, npx installs the version that wrote the lockfile', async () => {
   using tree = checkout('npx');
   await runToEnd(tree, 'moldau');
-  expect(installs(tree)).toEqual([expect.stringMatching(/^--yes pnpm@10\.\d+\.\d+ install --frozen-lockfile /)]);
+  expect(installs(tree)).toEqual([expect.stringMatching(/^--yes pnpm@12\.\d+\.\d+ install --frozen-lockfile /)]);
+});
+
+test('bootstrap: the pnpm that npx starts uses the registry of npm', async () => {
+  using tree = checkout('npx');
+  tree.write('bin/npm', `#!${process.execPath}\nconsole.log('http://127.0.0.1/mirror/');\n`);
+  chmodSync(path.join(tree.root, 'bin/npm'), 0o755);
+  await runToEnd(tree, 'moldau');
+  expect(readFileSync(path.join(tree.root, 'registry'), 'utf8')).toBe('http://127.0.0.1/mirror/');
 });
 
 test('bootstrap: a pnpm of another major version is not used', async () => {
   using tree = checkout('pnpm', 'npx');
-  tree.write('bin/version', '9.15.0');
+  tree.write('bin/version', '10.34.9');
   await runToEnd(tree, 'moldau');
-  expect(installs(tree)).toEqual([expect.stringMatching(/^--yes pnpm@10/)]);
+  expect(installs(tree)).toEqual([expect.stringMatching(/^--yes pnpm@12/)]);
 });
 
 test('bootstrap: without pnpm and npx the error says what to install', async () => {
   using tree = checkout();
   expect(await runToEnd(tree, 'moldau')).toMatchObject({
     code: 1,
-    output: expect.stringContaining('neither pnpm 10 nor npx is on PATH'),
+    output: expect.stringContaining('neither pnpm 12 nor npx is on PATH'),
   });
 });
 

@@ -95,7 +95,7 @@ test('ci run: a failed install is one failure', async () => {
     ...scripts,
     'package.json': '{ "type": "module" }',
     'pnpm-lock.yaml': 'one',
-    'bin/pnpm': '#!/bin/sh\n[ "$1" = --version ] && echo 10.0.0 && exit 0\necho "connect ECONNREFUSED" >&2\nexit 1\n',
+    'bin/pnpm': '#!/bin/sh\n[ "$1" = --version ] && echo 12.0.0 && exit 0\necho "connect ECONNREFUSED" >&2\nexit 1\n',
   });
   chmodSync(path.join(tree.root, 'bin/pnpm'), 0o755);
   expect(await ciRun(tree)).toEqual({ code: 1, lines: [FAILURE] });

@@ -50,7 +50,3 @@ test('platforms: only Windows starts a package manager in a shell, and no platfo
   ]);
   for (const word of ['a b', 'a&b', '%A%']) expect(() => packageManagerCommand('npm', [word])).toThrow('plain word');
 });
-
-test('platforms: the lockfile has them as lists, or pnpm 12 would ignore it in an install from git', () => {
-  expect(read('pnpm-lock.yaml').match(/^ {4}(cpu|os|libc): [^[].*$/gm), 'run: npm run gen').toBeNull();
-});

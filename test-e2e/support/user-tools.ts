@@ -15,9 +15,9 @@ export const INSTALLERS = {
   'npm 10': { spec: 'npm@10.9.11', command: ['npm', 'install', '--no-audit', '--no-fund'], git: [] },
   'npm 11': { spec: 'npm@11.21.3', command: ['npm', 'install', '--no-audit', '--no-fund'], git: [] },
   'npm 12': { spec: 'npm@12.2.3', command: ['npm', 'install', '--no-audit', '--no-fund'], git: ['--allow-git=all'] },
-  pnpm: { spec: `pnpm@${PNPM}`, command: ['pnpm', 'add'], git: ['--allow-build=moldau@ADDRESS#COMMIT'] },
-  'pnpm 12': {
-    spec: 'pnpm@12.31.0',
+  'pnpm 10': { spec: 'pnpm@10.34.9', command: ['pnpm', 'add'], git: ['--allow-build=moldau@ADDRESS#COMMIT'] },
+  pnpm: {
+    spec: `pnpm@${PNPM}`,
     command: ['pnpm', 'add', '--allow-build=!classic-level,!protobufjs'],
     git: ['--allow-build=moldau@ADDRESS#COMMIT'],
   },
