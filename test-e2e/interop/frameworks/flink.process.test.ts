@@ -9,9 +9,10 @@ import { installJars, javaIn } from '../install.ts';
 import { readValues } from '../read-values.ts';
 import { JavaService } from './java-service.ts';
 
+/** The latest Flink for which its Kafka connector is built. */
 const packages = [
-  'org.apache.flink:flink-clients:2.4.0',
-  'org.apache.flink:flink-connector-base:2.4.0',
+  'org.apache.flink:flink-clients:2.2.1',
+  'org.apache.flink:flink-connector-base:2.2.1',
   'org.apache.flink:flink-connector-kafka:5.0.0-2.2',
 ];
 const installed = await installJars({ name: 'flink', packages }, import.meta.dirname);

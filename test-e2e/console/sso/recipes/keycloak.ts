@@ -6,7 +6,7 @@ import { ensureInstalled, freePort } from '@moldau/harness';
 import { onTestFinished } from 'vitest';
 import { START_TIMEOUT_MS, until } from '../../../support/until.ts';
 
-const VERSION = '26.8.4';
+const VERSION = '26.7.3';
 /** A short run does not gain from the optimizing compiler. */
 const JAVA = { JAVA_OPTS_APPEND: '-XX:TieredStopAtLevel=1' };
 const ADMIN = { username: 'admin', password: 'test-password' };

@@ -1,5 +1,5 @@
 // Runs each line of vectors.jsonl through Kafka's own class, and stores the result in the line under "kafka".
-// The present results are from Kafka 4.4.0 on Java 17. To add a case, add a line and run:
+// The present results are from Kafka 4.4.0 on Java 25. To add a case, add a line and run:
 //
 //   java -Duser.timezone=UTC -Duser.language=en -Duser.country=US -cp JARS Vectors.java vectors.jsonl
 //
