@@ -1,11 +1,11 @@
 // A row of the left table subscribes to its foreign key, through the topic `STORE-subscriptions` (KIP-213). The task of
 // that key answers through `STORE-responses`, now and after each change of its row. Answers from different partitions
 // overtake one another, so each names its foreign key, and counts only if the left row still has that key.
+// If a stream joins the results, both topics are sorted, so that the results change in the order of the input.
 import { bytesEqual, encodeChecked, MalformedBytesError } from '@moldau/base';
 import { bytes, type Codec } from '@moldau/client';
 import {
   checkSameBuilder,
-  EXPIRED,
   extend,
   extendWithinStep,
   type Flow,
@@ -16,7 +16,8 @@ import {
 import { partitionerTo, placedLike } from '../steps/placement.ts';
 import { NAME_THE_STORE, storedTable } from '../steps/tables.ts';
 import { internalTopic, keepKeyed, keepValued, readTopic, writeTopic } from '../steps/topics.ts';
-import { copyOf, NO_BYTES, NUMBER_BYTES, numberAt, pack } from '../stores/layout.ts';
+import { NO_BYTES, NUMBER_BYTES, narrowCodec, numberAt, pack } from '../stores/layout.ts';
+import { ReplacedRows } from '../stores/replaced-rows.ts';
 import { StoreAccess, scan } from '../stores/store-access.ts';
 import { HISTORY_LAYOUT } from '../stores/table-history.ts';
 import { decoderOf, encoderOf, guarded } from '../task/failure.ts';
@@ -72,25 +73,27 @@ export function joinForeign<K, L, F, R, Out>(
   const foreignKeyOf = (row: L | null, key: K): F | null => (row === null ? null : (select(row, key) ?? null));
   const bytesOf = (foreignKey: F | null): Uint8Array | null => (foreignKey === null ? null : encodeForeign(foreignKey));
 
-  // No stream waits for the answers. If one joins the results, this store has the left keys whose new foreign key has none yet.
-  const [unanswered, stores]: [string, StoreSpec[]] = [`${store}-unanswered`, []];
-  const unansweredOf = perTask((task) => (stores.length > 0 ? new StoreAccess(task, unanswered) : undefined));
-  const noteUnanswered = (access: StoreAccess | undefined, key: K, next: Uint8Array | undefined): void => {
-    if (access === undefined) return;
-    const entry = copyOf(encodeKey(key));
-    const previous = access.get(entry);
-    if ((previous === undefined) !== (next === undefined)) access.replace(entry, { previous, next });
+  const [replaced, stores]: [string, StoreSpec[]] = [`${store}-replaced`, []];
+  const leftCodec = (): Codec<L> => requireCodec(narrowCodec<L | null, L>(left.value), 'value', replaced);
+  const replacedOf = perTask((task) =>
+    stores.length > 0 ? new ReplacedRows(task, replaced, { key: keys, value: leftCodec() }) : undefined,
+  );
+  const needOrder = (): void => {
+    if (stores.length > 0) return;
+    leftCodec();
+    left.graph.claim('store', replaced, NAME_THE_STORE);
+    stores.push({ name: replaced, layout: HISTORY_LAYOUT, isOrdered: true });
   };
 
   left.needOld();
   const asked = extend<K, L | null, F, Uint8Array>(left, { kind: 'subscribe', stores }, (next, task) => {
-    const waiting = unansweredOf(task);
+    const past = replacedOf(task);
     return (key, row, timestamp, old = null) => {
       const [from, to] = [foreignKeyOf(old, key), foreignKeyOf(row, key)];
       const ask = (foreignKey: F, request: number): void =>
         next(foreignKey, pack(Uint8Array.of(request), encodeKey(key)), timestamp);
       const leaves = from !== null && !isSame(bytesOf(from), bytesOf(to));
-      if (leaves || from === null) noteUnanswered(waiting, key, to === null ? undefined : SUBSCRIBED);
+      if (joiners.left ? row !== null || old !== null : from !== null || to !== null) past?.note(key, old, timestamp);
       if (leaves) ask(from, to === null && !joiners.left ? REQUEST.leaveAndAnswer : REQUEST.leave);
       if (to !== null) ask(to, leaves || joiners.left ? REQUEST.subscribe : REQUEST.subscribeQuietly);
       else if (from === null && row !== null && !joiners.left) task.ignore(store, 'no-key');
@@ -112,33 +115,21 @@ export function joinForeign<K, L, F, R, Out>(
   writeTopic(answerRequests(right, requests, keys), responses);
 
   const answered = readComplete(left, responses);
-  const step = { kind: `${kindOf(joiners)}Foreign`, inputs: [left.outlet.step] };
+  const step = { kind: `${kindOf(joiners)}Foreign`, inputs: [left.outlet.step], needOrder };
   type Result = { readonly row: Out | null; readonly isQuiet: boolean };
   const results = extend<K, Response<R>, K, Result>(answered, step, (next, task) => {
-    const [read, waiting] = [left.lookup(task), unansweredOf(task)];
+    const [read, past] = [left.lookup(task), replacedOf(task)];
     return (key, { foreignKey, row, isQuiet }, timestamp) => {
-      const current = read(key).value;
+      const earlier = past?.answer(key, timestamp);
+      const current = earlier === undefined ? read(key).value : earlier;
       if (!isSame(foreignKey, bytesOf(foreignKeyOf(current, key)))) return;
-      noteUnanswered(waiting, key, undefined);
       next(key, { row: joinRows(joiners, current, row), isQuiet }, timestamp);
     };
   });
   const kept = { kind: 'materialize', store, value };
-  const table = storedTable({ ...results, key: keys }, kept, (before, set, _key, { row, isQuiet }, timestamp) => {
+  return storedTable({ ...results, key: keys }, kept, (before, set, _key, { row, isQuiet }, timestamp) => {
     if (row !== null || before.value !== null || !isQuiet) set(row, timestamp);
   });
-  return {
-    ...table,
-    needHistory() {
-      if (stores.length > 0) return;
-      left.graph.claim('store', unanswered, NAME_THE_STORE);
-      stores.push({ name: unanswered, layout: HISTORY_LAYOUT, isOrdered: false });
-    },
-    lookup(task) {
-      const [read, waiting] = [table.lookup(task), unansweredOf(task)];
-      return (key, atMs) => (atMs !== undefined && waiting?.get(encodeKey(key)) !== undefined ? EXPIRED : read(key));
-    },
-  };
 }
 
 /** Adds the step beside the right table. Key of its store: length of the foreign key, foreign key, 1, left key. */

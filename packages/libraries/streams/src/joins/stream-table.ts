@@ -6,7 +6,7 @@ import { guarded } from '../task/failure.ts';
 import type { TaskContext } from '../task/task-context.ts';
 import type { Duration } from '../topology/duration.ts';
 import type { Receive } from '../topology/graph.ts';
-import { graceAfterMs, hasOwnTimes } from '../topology/lineage.ts';
+import { graceAfterMs, hasOwnTimes, stepsBefore } from '../topology/lineage.ts';
 import { graceOf } from '../windows/windows.ts';
 import { arePlacedDifferently, commonKey, guardedJoiners, type Joiners, kindOf } from './joiners.ts';
 
@@ -52,6 +52,7 @@ export function joinStreamTable<K, L, R, Out>(
       },
     );
   });
+  for (const before of stepsBefore(steps, table.outlet.step)) before.needOrder?.();
   table.needHistory?.({
     time: input.time,
     graceMs: () => (grace === undefined ? Math.max(graceMs, graceAfterMs(steps, joined.outlet.step)) : graceMs),

@@ -5,7 +5,7 @@ import type { Context } from './context.ts';
 import { countIn } from './metrics.ts';
 
 const ADVICE: Readonly<Record<DropReason, string>> = {
-  late: 'their window had closed, or their row of a table was gone: raise the grace of that step, or min.compaction.lag.ms of a compacted table. If their row was still being joined by a foreign key, send them again. If their producer had paused, raise the option quietAfterMs above the pause. If they are updates of a table, which has taken them, a join has missed them: raise idleWaitMs',
+  late: 'their window had closed, or their row of a table was gone: raise the grace of that step, or min.compaction.lag.ms of a compacted table. If their producer had paused, raise the option quietAfterMs above the pause. If they are updates of a table, which has taken them, a join has missed them: raise idleWaitMs',
   'no-key': 'the step needs a key: filter them, or give them one',
   'no-value': 'they are tombstones: the option tombstones of stream() passes them on',
   'no-timestamp': 'their time is not whole ms since 1970: correct the producer, or the option timestamp',

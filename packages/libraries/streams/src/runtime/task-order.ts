@@ -3,6 +3,7 @@ import type { Output, Task } from '../task/task.ts';
 import { tagOf } from '../task/time-report.ts';
 import type { TopicRef } from '../task/topic-ref.ts';
 import { BEFORE_ALL, comparePlaces, laneOf, later, type Place, stampHeader } from '../time/place.ts';
+import { leadsToAny } from '../topology/time-plan.ts';
 import type { Subtopology } from '../topology/topology.ts';
 import type { Context } from './context.ts';
 import { decodeMetadata, type OffsetMetadata } from './offset-metadata.ts';
@@ -23,6 +24,9 @@ export function queueOf(
   return new SortedQueue({ ...start, lane }, { seek: (offset) => consumer.seek(topic, partition, offset) });
 }
 
+/** Whether an empty source is awaited for another reason than its feeders. */
+type IsAwaited = (empty: SourceQueue, first: SourceQueue) => boolean;
+
 /** Lets a running task take its records by their places, and pass these places on to the sorted topics that it writes. */
 export class TaskOrder {
   readonly #context: Context;
@@ -39,6 +43,7 @@ export class TaskOrder {
   readonly #sent = new Map<string, Place>();
   /** Of the last record that it has taken. */
   #place = BEFORE_ALL;
+  #source = '';
 
   constructor(
     context: Context,
@@ -68,44 +73,25 @@ export class TaskOrder {
       queue.follow(this.#watch.order.markAt(queue.source.name, queue.partition, queue.cursor));
   }
 
-  /**
-   * Returns the source whose record is next, unless an empty one is awaited.
-   *
-   * @param isAwaited whether an empty source is awaited for another reason than its feeders
-   */
-  next(isAwaited: (empty: SourceQueue, first: SourceQueue) => boolean): SourceQueue | undefined {
-    const queues = this.#queues;
-    if (!this.isMerging && this.#sent.size === 0) return queues[0];
-    let first: SourceQueue | undefined;
-    let least = BEFORE_ALL;
-    for (const queue of queues) {
-      const place = queue.placeHead(this.#task);
-      if (place !== undefined && queue.isLoading) {
-        this.#place = place;
-        return queue;
-      }
-      if (place === undefined || (first !== undefined && comparePlaces(place, least) >= 0)) continue;
-      first = queue;
-      least = place;
-    }
-    let mustWait = false;
-    for (const queue of queues) {
-      if (queue.head !== undefined) continue;
-      const awaitsFeeders = first === undefined ? queue.isHolding : this.#mayPrecede(queue, least, first.headKnownMs);
-      if (awaitsFeeders) this.#watch.hurry();
-      if ((first !== undefined && isAwaited(queue, first)) || awaitsFeeders) mustWait = true;
-    }
-    if (mustWait || first === undefined) return undefined;
-    this.#place = least;
-    return first;
+  /** Returns the source whose record is next, unless an empty one is awaited. */
+  next(isAwaited: IsAwaited): SourceQueue | undefined {
+    if (!this.isMerging && this.#sent.size === 0) return this.#queues[0];
+    const first = this.#firstOf(this.#queues);
+    if (first !== undefined) return this.#takeOrPass(first, this.#queues, first.nextPlace.timeMs, isAwaited);
+    if (this.#queues.some(({ isHolding }) => isHolding)) this.#watch.hurry();
+    return undefined;
   }
 
   /** Adds its place to a record for a sorted topic. */
   stamp({ name }: TopicRef, output: Output): Output {
     const last = this.#sent.get(name);
     if (last === undefined) return output;
-    const place = later(last, this.#place);
-    this.#sent.set(name, place);
+    const { sorted } = this.#context.plan.topology.time;
+    const { feeders = [], isSelfJoin } = sorted.get(name) ?? {};
+    // A left table is ahead of its requests, and must not delay the responses to them.
+    const isAhead = leadsToAny(sorted, this.#source, feeders);
+    const place = isSelfJoin ? BEFORE_ALL : isAhead ? this.#place : later(last, this.#place);
+    if (!isAhead) this.#sent.set(name, place);
     return { ...output, headers: [...output.headers, stampHeader(place, this.#watch.order.floorMsOf(name))] };
   }
 
@@ -119,12 +105,58 @@ export class TaskOrder {
     };
   }
 
-  #mayPrecede(queue: SourceQueue, place: Place, knownMs: number): boolean {
-    const { sorted } = this.#context.plan.topology.time;
-    return (
-      queue instanceof SortedQueue &&
-      sorted.get(queue.source.name)?.isAwaited === true &&
-      queue.mayPrecede(place, knownMs)
-    );
+  #firstOf(queues: readonly SourceQueue[]): SourceQueue | undefined {
+    let first: SourceQueue | undefined;
+    let least = BEFORE_ALL;
+    for (const queue of queues) {
+      const place = queue.placeHead(this.#task);
+      if (queue.isLoading) return queue;
+      if (place === undefined || (first !== undefined && comparePlaces(place, least) >= 0)) continue;
+      first = queue;
+      least = place;
+    }
+    return first;
+  }
+
+  /**
+   * Takes a source, or else another one that feeds the foreign-key join for which it waits.
+   *
+   * @param fromMs the least time of all heads
+   */
+  #takeOrPass(
+    queue: SourceQueue,
+    among: readonly SourceQueue[],
+    fromMs: number,
+    isAwaited: IsAwaited,
+  ): SourceQueue | undefined {
+    let awaited: string[] | undefined;
+    for (const other of queue.isLoading ? [] : this.#queues) {
+      if (other.head !== undefined) continue;
+      if (other instanceof SortedQueue && this.#mayPrecede(other, queue))
+        awaited = [...(awaited ?? []), other.source.name];
+      if (isAwaited(other, queue)) awaited ??= [];
+    }
+    if (awaited === undefined) {
+      this.#place = queue.nextPlace;
+      this.#source = queue.source.name;
+      return queue;
+    }
+    if (awaited.length === 0) return undefined;
+    this.#watch.hurry();
+    const { sorted, passing } = this.#context.plan.topology.time;
+    const causes = among.filter((other) => other !== queue && leadsToAny(sorted, other.source.name, awaited));
+    const feeding = this.#firstOf(causes);
+    if (feeding === undefined) return undefined;
+    const mayPass = feeding.nextPlace.timeMs - fromMs <= (passing.get(feeding.source.name) ?? 0);
+    return mayPass ? this.#takeOrPass(feeding, causes, fromMs, isAwaited) : undefined;
+  }
+
+  #mayPrecede(queue: SortedQueue, { source: { name }, nextPlace: place, headKnownMs }: SourceQueue): boolean {
+    const { sorted, joined } = this.#context.plan.topology.time;
+    const { isAwaited = false, causes } = sorted.get(queue.source.name) ?? {};
+    if (!isAwaited || causes?.has(name)) return false;
+    // Records of tables that stem from the same input must not wait for one another.
+    const yieldsTies = causes !== undefined && joined.has(name);
+    return queue.mayPrecede(yieldsTies ? { ...place, offset: place.offset - 1 } : place, headKnownMs);
   }
 }

@@ -25,7 +25,8 @@ export function timeHostOf({ settings, clock }: Context, reports: TimeHost['repo
  * Gives a running task the time of its sources, and tells when it waits for other tasks.
  *
  * No tasks wait for one another in a circle. A task waits for tasks of its own subtopology only if their time is less,
- * and for other subtopologies only if they are upstream of it and not also downstream.
+ * and for other subtopologies only if they are upstream of it and not also downstream, or for a foreign-key join
+ * to answer input with an earlier place.
  */
 export class TaskTime {
   readonly #context: Context;
@@ -61,7 +62,9 @@ export class TaskTime {
     const isFeeder = subtopology.sinks.some(
       ({ name, isInternal }) => isInternal && (plan.carried.has(name) || plan.sorted.has(name)),
     );
-    this.#lead = isFeeder ? new Lead() : undefined;
+    // The slowest task may be waiting for what this one has yet to send to a foreign-key join.
+    const isInCycle = sources.some((name) => plan.sorted.get(name)?.causes !== undefined);
+    this.#lead = isFeeder && !isInCycle ? new Lead() : undefined;
     this.#slowestMs = () => (watch.isFresh ? watch.board.slowestMs(sources, partition) : Number.POSITIVE_INFINITY);
   }
 

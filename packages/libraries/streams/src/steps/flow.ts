@@ -53,7 +53,7 @@ export interface JoiningStream {
 }
 
 export const ABSENT: Stamped<null> = { value: null, timestamp: -1 };
-/** Stands for a row that the history no longer has, or that is still being computed. */
+/** Stands for a row that the history no longer has. */
 export const EXPIRED: Stamped<null> = { value: null, timestamp: -1 };
 
 /** A count needs no values, so they are neither encoded nor sent through its repartition topic. */

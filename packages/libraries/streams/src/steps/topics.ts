@@ -79,6 +79,7 @@ function sourceReader<K, V>(
   const decodeValue = sourceDecoder(task, from, 'value', (from.declared ?? from).value);
   // Feeders race in a repartition topic, so only marks tell its time.
   const own = from.isInternal ? undefined : task.sourceTimes.get(from.name);
+  const isFarAhead = task.farAhead.has(from.name);
   // The runtime asks for the time of a record before it passes it. The record is decoded once for both.
   let decoded: Message | undefined;
   let key: K | null = null;
@@ -112,7 +113,7 @@ function sourceReader<K, V>(
       if (timestamp > task.largestMs) task.largestMs = timestamp;
       if (message.headers.length > 0) takeFeederTime(task, from);
       const before = task.streamTimeMs;
-      if (timestamp > before) {
+      if (timestamp > before && !isFarAhead) {
         task.streamTimeMs = own ? Math.max(before, Math.min(timestamp, own.timeMs)) : timestamp;
         task.onUndo(() => {
           task.streamTimeMs = before;

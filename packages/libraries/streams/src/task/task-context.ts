@@ -26,6 +26,8 @@ export class TaskContext {
   readonly advancers: (() => void)[] = [];
   /** Names of the topics whose time a step follows. */
   readonly followed: ReadonlySet<string>;
+  /** The topics that may run far ahead of the others. Their time reaches `streamTimeMs` through a foreign-key join. */
+  readonly farAhead: ReadonlySet<string>;
   /** The times of the sources of which this task has a partition. */
   readonly sourceTimes: Map<string, PartitionTime> = new Map();
   readonly feeds: { readonly tag: string; progressMs(): number }[] = [];
@@ -50,9 +52,10 @@ export class TaskContext {
   readonly #dropped: DroppedRecord[] = [];
   #depth = 0;
 
-  constructor(host: TaskHost, followed: ReadonlySet<string>) {
+  constructor(host: TaskHost, { followed, farAhead }: Pick<TaskContext, 'followed' | 'farAhead'>) {
     this.host = host;
     this.followed = followed;
+    this.farAhead = farAhead;
     for (const [source, { streamTimeMs, timeMs = -1, jumpMs, witnesses }] of host.time.reports) {
       this.streamTimeMs = Math.max(this.streamTimeMs, streamTimeMs);
       // Only a followed source has a time of its own in the commit.

@@ -22,7 +22,7 @@ export function buildTopology(graph: Graph, cacheBytesMax: number): Topology {
       sinks: [...sinks.values()],
       stores: [...new Set(steps.flatMap((step) => step.stores ?? []))],
       copartitioned: graph.copartitioned.filter((topics) => topics.some((topic) => sources.includes(topic))),
-      createTask: (host) => createTask(steps, host, { cacheBytesMax, followed: time.followed }),
+      createTask: (host) => createTask(steps, host, { cacheBytesMax, time }),
     });
   }
   if (subtopologies.length + globals.length === 0) {

@@ -32,6 +32,11 @@ export interface Step {
   readonly tableTime?: FlowTime | undefined;
   /** Whether it joins its first input with the rows that its second one had at each record's time. */
   readonly readsHistory?: boolean;
+  /**
+   * Only for a foreign-key join, whose second input is its left table. Called if a stream joins its results. It then keeps
+   * the left rows that its responses need, so that table cannot come too early.
+   */
+  readonly needOrder?: () => void;
   /** The grace of its windows. */
   readonly graceMs?: number | undefined;
   /** The declaration of a sink that is not internal. */

@@ -1,4 +1,5 @@
 // Which steps lead to which, also through internal topics, and what follows from that for joins of a stream with a table.
+import { GRACE_MS_DEFAULT, SKEW_MS_MAX } from '../task/progress.ts';
 import type { Step } from './graph.ts';
 
 /**
@@ -6,11 +7,16 @@ import type { Step } from './graph.ts';
  * several, which does not say since when it holds.
  */
 export function hasOwnTimes(steps: readonly Step[], table: Step): boolean {
-  const found = new Set([table]);
-  for (const step of found) for (const other of steps) if (feeds(other, step)) found.add(other);
-  return [...found].every(({ kind, inputs, stores = [] }) =>
+  return stepsBefore(steps, table).every(({ kind, inputs, stores = [] }) =>
     inputs.length > 1 ? kind === 'merge' : stores.length === 0 || kind === 'materialize' || kind === 'toTable',
   );
+}
+
+/** Returns a step, and all that lead to it. */
+export function stepsBefore(steps: readonly Step[], last: Step): Step[] {
+  const found = new Set([last]);
+  for (const step of found) for (const other of steps) if (feeds(other, step)) found.add(other);
+  return [...found];
 }
 
 /** Returns the longest grace of the steps after this one; 0 without one. */
@@ -40,6 +46,31 @@ export function sourcesAhead(steps: readonly Step[]): Set<string> {
   return new Set(
     steps.flatMap((step) => (step.source?.topic.isInternal === false && isAhead(step) ? step.source.topic.name : [])),
   );
+}
+
+/**
+ * Returns how far these sources may get ahead of the other ones of their task. If that can change a result, it is only as
+ * much as clocks may differ. With less, the task could not keep up with a busy left table.
+ *
+ * @param group the steps of the task
+ */
+export function passingLeadMs(group: readonly Step[], sources: ReadonlySet<string>): number {
+  const reach = (isOwn: boolean, isBuffered: (step: Step) => boolean): Set<Step> => {
+    const found = new Set(
+      group.filter(({ source }) => source !== undefined && sources.has(source.topic.name) === isOwn),
+    );
+    for (const step of found)
+      for (const next of group)
+        if (next.inputs.slice(0, isBuffered(next) ? 1 : undefined).includes(step)) found.add(next);
+    return found;
+  };
+  const others = reach(false, () => false);
+  const staysApart = (isBuffered: (step: Step) => boolean): boolean =>
+    [...reach(true, isBuffered)].every((step) => step.kind !== 'process' && !others.has(step));
+  if (staysApart(({ needOrder }) => needOrder !== undefined)) return Number.POSITIVE_INFINITY;
+  return staysApart(({ needOrder, readsHistory = false }) => needOrder !== undefined || readsHistory)
+    ? GRACE_MS_DEFAULT
+    : SKEW_MS_MAX;
 }
 
 /** Groups the steps that pass records to one another or share a store. */

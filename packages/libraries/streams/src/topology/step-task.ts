@@ -1,16 +1,19 @@
 import { present } from '@moldau/base';
+import { SKEW_MS_MAX } from '../task/progress.ts';
 import type { Task, TaskHost } from '../task/task.ts';
 import { TaskContext } from '../task/task-context.ts';
 import type { TopicRef } from '../task/topic-ref.ts';
 import type { SourceReader, Step } from './graph.ts';
+import type { TimePlan } from './time-plan.ts';
 
 /** Connects the steps of a subtopology for one partition. The stores of the host must be restored. */
 export function createTask(
   steps: readonly Step[],
   host: TaskHost,
-  { cacheBytesMax, followed }: { readonly cacheBytesMax: number; readonly followed: ReadonlySet<string> },
+  { cacheBytesMax, time: { followed, passing } }: { readonly cacheBytesMax: number; readonly time: TimePlan },
 ): Task {
-  const task = new TaskContext(host, followed);
+  const farAhead = new Set([...passing].flatMap(([name, leadMs]) => (leadMs > SKEW_MS_MAX ? name : [])));
+  const task = new TaskContext(host, { followed, farAhead });
   const readers = new Map(steps.flatMap(({ source }) => (source ? [[source.topic.name, source.open(task)]] : [])));
   const readerOf = ({ name }: TopicRef): SourceReader => present(readers.get(name), 'the source');
   const flush = (): void => {
@@ -46,7 +49,7 @@ export function createTask(
     },
     noteEnd({ name }) {
       const time = task.sourceTimes.get(name);
-      if (!time?.noteEnd()) return;
+      if (!time?.noteEnd() || farAhead.has(name)) return;
       task.streamTimeMs = Math.max(task.streamTimeMs, time.timeMs);
       task.streamSchedules.runDue(task.streamTimeMs);
     },

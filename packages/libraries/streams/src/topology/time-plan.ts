@@ -1,6 +1,6 @@
 import type { TopicRef } from '../task/topic-ref.ts';
 import type { Step } from './graph.ts';
-import { sourcesAhead } from './lineage.ts';
+import { connectedSteps, passingLeadMs, sourcesAhead } from './lineage.ts';
 
 /** The topics of a subtopology. */
 interface Ends {
@@ -16,12 +16,16 @@ export interface CarriedTopic {
   readonly upstream: ReadonlySet<string>;
 }
 
-/** A repartition topic whose reader takes the records in the order of the input. */
+/** An internal topic whose reader takes the records in the order of the input. */
 export interface SortedTopic {
   /** The sources whose records go to it. */
   readonly feeders: readonly string[];
   /** Whether the other sources of its reader wait for it. In a cycle, each record would wait for a commit. */
   readonly isAwaited: boolean;
+  /** Only for a topic of a foreign-key join: all sources that lead to it. They cannot wait for it. */
+  readonly causes?: ReadonlySet<string>;
+  /** Whether it has the responses of a table to its own rows. That table cannot wait for the requests, so it is ahead. */
+  readonly isSelfJoin?: boolean;
 }
 
 /** Where a topology needs event time. Topics have their names in the topology. */
@@ -39,6 +43,11 @@ export interface TimePlan {
   readonly joined: ReadonlySet<string>;
   /** Those of them that are read ahead of the other sources by the default grace. */
   readonly ahead: ReadonlySet<string>;
+  /**
+   * The sources that go on while their task waits for the foreign-key join which they feed, and by how many ms at most.
+   * Otherwise each of their records would cost the stream a round trip.
+   */
+  readonly passing: ReadonlyMap<string, number>;
 }
 
 /** Finds the topics that lead to the steps which need time. */
@@ -70,16 +79,26 @@ export function planTime(steps: readonly Step[], subtopologies: readonly Ends[])
       topic.name,
       { feeders: namesOf(feedersOf(topic)), upstream: upstreamOf(topic) },
     ]);
-  const sorted = steps
-    .flatMap((step) => (step.kind === 'repartition' && needsOrder(step, steps) ? (step.source?.topic ?? []) : []))
-    .map((topic): [string, SortedTopic] => [
-      topic.name,
-      { feeders: namesOf(timesOf(topic)), isAwaited: awaited.includes(topic) },
-    ]);
   const tables = closure(
     steps.flatMap(({ tableTime }) => tableTime?.sources ?? []),
     timesOf,
   );
+  const sorted = new Map<string, SortedTopic>();
+  for (const step of steps) {
+    const topic = step.source?.topic;
+    if (topic?.isInternal !== true) continue;
+    const feeders = namesOf(timesOf(topic));
+    if (step.kind === 'repartition') {
+      if (needsOrder(step, steps)) sorted.set(topic.name, { feeders, isAwaited: awaited.includes(topic) });
+    } else if (tables.includes(topic)) {
+      const causes = new Set(namesOf(closure(timesOf(topic), timesOf)));
+      const isSelfJoin = steps.some(({ sink, time }) => {
+        const names = writes(sink, topic.name) ? namesOf(time?.sources ?? []) : [];
+        return names.some((name) => leadsToAny(sorted, name, names));
+      });
+      sorted.set(topic.name, { feeders, isAwaited: true, causes, isSelfJoin });
+    }
+  }
   const ranks = [
     ...new Set([tables, subtopologies.flatMap(({ sources }) => sources)].flatMap((each) => namesOf(each).sort())),
   ];
@@ -87,11 +106,24 @@ export function planTime(steps: readonly Step[], subtopologies: readonly Ends[])
     followed: new Set(namesOf(groups.flat())),
     carried: new Map(carried),
     pools,
-    sorted: new Map(sorted),
+    sorted,
     ranks,
     joined: new Set(namesOf(tables)),
     ahead: sourcesAhead(steps),
+    passing: new Map(connectedSteps(steps).flatMap((group) => passingIn(group, sorted))),
   };
+}
+
+/** Whether the records of a source lead to one of these topics of a foreign-key join, and so run ahead of it. */
+export function leadsToAny(sorted: TimePlan['sorted'], source: string, topics: readonly string[]): boolean {
+  return topics.some((name) => sorted.get(name)?.causes?.has(source));
+}
+
+function passingIn(group: readonly Step[], sorted: TimePlan['sorted']): [string, number][] {
+  const sources = group.flatMap(({ source }) => source?.topic.name ?? []);
+  const causes = sources.filter((name) => leadsToAny(sorted, name, sources));
+  const leadMs = Math.min(...sources.map((name) => passingLeadMs(group, sorted.get(name)?.causes ?? new Set())));
+  return causes.map((name) => [name, leadMs]);
 }
 
 /** Order means nothing to a count, unless its updates go on to a step that keeps state or meets other records. */

@@ -225,23 +225,6 @@ describe('a stream joins a table on a cluster', () => {
     await until(on.values).toEqual(['old', 'old']);
   });
 
-  test('a record whose row is still being joined by a foreign key is a dead letter', async () => {
-    const on = await prepared();
-    const users = topic('users', string(), string());
-    await on.cluster.createTopic(users.name, { partitions: 3 });
-    await on.producer.send(users.name, { key: 'ann', value: 'Ann', timestamp: BASE_MS });
-    await on.producer.send(PRICES.name, { key: 'account', value: 'ann', timestamp: BASE_MS + 1 });
-    await on.producer.send(WORDS.name, { key: 'account', value: 'a', timestamp: BASE_MS + 3_600_000 });
-    const builder = streams();
-    const named = builder.table(PRICES).joinForeign(builder.table(users), String, pair, { value: string() });
-    builder.stream(WORDS).joinTable(named, pair).to(OUT);
-    const app = await on.run(builder);
-    await app.caughtUp();
-    await on.producer.send(WORDS.name, { key: 'account', value: 'b', timestamp: BASE_MS + 3_600_001 });
-    await until(on.values).toContain('bannAnn');
-    expect(on.results.length + metric(app, 'dropped_records_total')).toBe(2);
-  });
-
   test('a record whose row was compacted away is a dead letter, and a guest is none', async () => {
     const on = await prepared();
     const users = topic('users', string(), string());

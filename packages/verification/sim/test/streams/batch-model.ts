@@ -132,6 +132,12 @@ function lookup(plan: TablePlan, batch: Batch): (event: Event) => string | null 
     const rowOf = lookup(plan.table, batch);
     return (event) => viewed(plan, rowOf(event));
   }
+  if (plan.step === 'joinForeign') {
+    return ({ key, rank }) => {
+      const inputs = batch.inputs.filter((input) => input.rank <= rank);
+      return lastRows(table(plan, { ...batch, inputs })).get(key) ?? null;
+    };
+  }
   const byKey = Map.groupBy(table(plan, batch), ({ key }) => key);
   return ({ key, value, timeMs, rank }) => {
     const updates = byKey.get(key) ?? [];
@@ -238,7 +244,7 @@ function joined(type: JoinType, left: string | undefined, right: string | undefi
   return isMissing ? null : paired(left ?? null, right ?? null);
 }
 
-/** The model knows no history of such a table, so no plan joins a stream with one. */
+/** The model knows only the last rows of such a table. */
 function finalRow(key: string, value: string | null): Update {
   return { key, value, timeMs: Number.NaN, rank: Number.NaN };
 }

@@ -6,7 +6,7 @@ import { SimRandom, WALL_ORIGIN_MS } from '@moldau/sim-host';
 import { shuffled } from '../../src/pick.ts';
 import type { Input } from './batch-model.ts';
 import { KINDS, type Kind, Parts } from './kinds.ts';
-import { KEYS, type Plan, stepsOf } from './plan.ts';
+import { hasForeignKey, KEYS, type Plan, stepsOf } from './plan.ts';
 
 /** Their number and that of the kinds have no common divisor, so consecutive seeds go through all pairs. */
 export const TROUBLES = [
@@ -172,6 +172,9 @@ function drawInputs(setting: Setting, random: SimRandom): Input[][] {
   const traffic = drawTraffic(setting, random, { startMs, count });
   for (const [index, input] of traffic.entries()) {
     const part = Math.floor((index * parts.length) / traffic.length);
+    // A computed table cannot tell that compaction has removed the rows which such a record would have to meet.
+    const mayLackRow = isCompacted(setting) && hasForeignKey(setting.plan) && (part === 1 || part === 2);
+    if (mayLackRow && roleOf(setting, input) === 'stream') continue;
     parts[part]?.push({ ...input, timeMs: input.timeMs + Math.max(0, part - 1) * PAUSE_MS });
   }
   const endMs = Math.max(...parts.flat().map((it) => (it.isAhead ? 0 : it.timeMs))) + closingMs;

@@ -3,6 +3,7 @@ import { WALL_ORIGIN_MS } from '@moldau/sim-host';
 import { TestDriver, TopologyError } from '@moldau/streams';
 import { type Input, merged } from './batch-model.ts';
 import type { Case } from './cases.ts';
+import { hasForeignKey } from './plan.ts';
 import { builderOf, OUTPUT, textTopic } from './topology.ts';
 import type { Outcome } from './verdict.ts';
 
@@ -33,8 +34,9 @@ export function runInDriver(of: Case): Outcome {
   return { outputs, letters, stops: [], forgotten: [] };
 }
 
-/** A cluster reads a joined table ahead. */
-function asBacklog({ sources }: Case, inputs: readonly Input[]): Input[] {
+/** A cluster reads a joined table ahead, unless it is computed. */
+function asBacklog({ plan, sources }: Case, inputs: readonly Input[]): readonly Input[] {
+  if (hasForeignKey(plan)) return merged(inputs);
   const isAhead = ({ topic, isJoined }: Input): boolean =>
     isJoined === true && sources.some((source) => source.topic === topic && source.role === 'table');
   return merged(inputs).toSorted((left, right) => Number(isAhead(right)) - Number(isAhead(left)));

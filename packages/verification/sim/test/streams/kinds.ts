@@ -81,6 +81,10 @@ export class Parts {
     return { step: 'joinTable', of, table, isLeft: this.one(true, false) };
   }
 
+  foreign(): TablePlan {
+    return { step: 'joinForeign', table: this.table(), other: this.table('u'), isLeft: this.one(true, false) };
+  }
+
   joinStream(type: JoinType): StreamPlan {
     const [beforeMs, afterMs] = [this.one(0, 3, 8) * this.#unitMs, this.one(3, 8) * this.#unitMs];
     return { step: 'joinStream', of: this.anyStream('a'), other: this.anyStream('b'), type, beforeMs, afterMs };
@@ -131,9 +135,9 @@ export const KINDS: readonly Kind[] = [
   { name: 'stream with table', draw: (p) => ({ records: p.joinTable(p.stream()) }) },
   { name: 'rekeyed stream with table', draw: (p) => ({ records: p.joinTable(p.one(p.rekeyed(), p.twiceRekeyed())) }) },
   {
-    name: 'stream with aggregation',
+    name: 'stream with computed table',
     needsOrder: true,
-    draw: (p) => ({ records: p.joinTable(p.anyStream(), p.folded(p.anyStream('b'), 'count')) }),
+    draw: (p) => ({ records: p.joinTable(p.anyStream(), p.one(p.folded(p.anyStream('b'), 'count'), p.foreign())) }),
   },
   {
     name: 'windows of a stream with table',
@@ -161,6 +165,6 @@ export const KINDS: readonly Kind[] = [
   },
   {
     name: 'join by foreign key',
-    draw: (p) => ({ rows: { step: 'joinForeign', table: p.table(), other: p.table('u'), isLeft: p.one(true, false) } }),
+    draw: (p) => ({ rows: p.foreign() }),
   },
 ];

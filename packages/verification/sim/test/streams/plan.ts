@@ -59,6 +59,10 @@ export function stepsOf(plan: object): (StreamPlan | TablePlan | WindowPlan)[] {
   return 'step' in plan ? [...inner, plan as StreamPlan] : inner;
 }
 
+export function hasForeignKey(plan: Plan): boolean {
+  return stepsOf(plan).some(({ step }) => step === 'joinForeign');
+}
+
 /** Returns a line such as `fold(selectKey(stream(a), 3), list)`. */
 export function planText(plan: object): string {
   const parts = Object.entries(plan).flatMap(([name, part]) => {
