@@ -89,7 +89,7 @@ export function planTime(steps: readonly Step[], subtopologies: readonly Ends[])
     if (topic?.isInternal !== true) continue;
     const feeders = namesOf(timesOf(topic));
     if (step.kind === 'repartition') {
-      if (needsOrder(step, steps)) sorted.set(topic.name, { feeders, isAwaited: awaited.includes(topic) });
+      sorted.set(topic.name, { feeders, isAwaited: awaited.includes(topic) });
     } else if (tables.includes(topic)) {
       const causes = new Set(namesOf(closure(timesOf(topic), timesOf)));
       const isSelfJoin = steps.some(({ sink, time }) => {
@@ -124,18 +124,6 @@ function passingIn(group: readonly Step[], sorted: TimePlan['sorted']): [string,
   const causes = sources.filter((name) => leadsToAny(sorted, name, sources));
   const leadMs = Math.min(...sources.map((name) => passingLeadMs(group, sorted.get(name)?.causes ?? new Set())));
   return causes.map((name) => [name, leadMs]);
-}
-
-/** Order means nothing to a count, unless its updates go on to a step that keeps state or meets other records. */
-function needsOrder(reader: Step, steps: readonly Step[]): boolean {
-  const behind = new Set([reader]);
-  for (const step of steps) if (step.inputs.some((input) => behind.has(input))) behind.add(step);
-  behind.delete(reader);
-  return [...behind].some(({ kind, inputs, stores, sink }) =>
-    inputs.includes(reader)
-      ? kind !== 'count' || inputs.length > 1
-      : inputs.length > 1 || sink?.isInternal === true || (stores !== undefined && kind !== 'suppress'),
-  );
 }
 
 /** Returns the topics, and all that `before` leads to from the internal ones. */

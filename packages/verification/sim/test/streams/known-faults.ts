@@ -1,6 +1,5 @@
 /** Cases in which the library is known to differ from the batch. docs/reference/guarantees.md lists them. */
 import type { Case } from './cases.ts';
-import { stepsOf } from './plan.ts';
 
 interface KnownFault {
   readonly name: string;
@@ -11,11 +10,6 @@ interface KnownFault {
 
 export const KNOWN_FAULTS: readonly KnownFault[] = [
   { name: 'a live stream does not wait for a table whose producer lags', mayShow: hasLaggingTable, seed: 962 },
-  {
-    name: 'the updates of a count by a new key have the times of their arrival order',
-    mayShow: showsCounting,
-    seed: 166,
-  },
 ];
 
 function hasLaggingTable({ inputs, isLive }: Case): boolean {
@@ -25,12 +19,4 @@ function hasLaggingTable({ inputs, isLive }: Case): boolean {
     else if (timeMs <= streamMs) return true;
   }
   return false;
-}
-
-function showsCounting({ plan }: Case): boolean {
-  const steps = stepsOf(plan);
-  const isRekeyed = steps.some(({ step }) => ['selectKey', 'map', 'flatMap'].includes(step));
-  return (
-    isRekeyed && steps.some((it) => it.step === 'toStream' && it.table.step === 'fold' && it.table.fold === 'count')
-  );
 }
