@@ -24,7 +24,7 @@ export interface ApplicationOptions {
    * A transaction may be open for this time plus `commitIntervalMs`.
    */
   readonly sessionTimeoutMs?: number | undefined;
-  /** How long a task with several sources waits for one that has no records, in ms; default 0. */
+  /** How long each record waits after its arrival while another source of its task has none, in ms; default 0. */
   readonly idleWaitMs?: number | undefined;
   /**
    * Time without a new record after which a partition takes its event time from the others, in ms, up to an hour; default

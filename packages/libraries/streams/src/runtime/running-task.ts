@@ -325,7 +325,10 @@ export class RunningTask {
 
   readonly #isAwaited = (empty: SourceQueue, first: SourceQueue): boolean => {
     const { clock, settings } = this.#context;
-    return empty.isAwaited(clock.nowMs(), settings.idleWaitMs) || this.#time.isAwaited(empty, first);
+    const nowMs = clock.nowMs();
+    return (
+      empty.isAwaited(nowMs) || nowMs - first.headKnownMs < settings.idleWaitMs || this.#time.isAwaited(empty, first)
+    );
   };
 
   #dropped(record: DroppedRecord): void {

@@ -68,8 +68,6 @@ export class SourceQueue implements PartitionName {
   #known = { end: 0n, atMs: 0 };
   /** Time since which the broker has had records for it, while none arrived. */
   #behindSinceMs: number | undefined;
-  /** Time since which it has been empty while another source had records. */
-  #idleSinceMs: number | undefined;
 
   constructor({ source, topic, partition, offset, end, metadata, lane, isAhead, horizonMs }: QueueStart) {
     const { dropped, next, timeMs = 0 } = decodeMetadata(metadata);
@@ -173,7 +171,6 @@ export class SourceQueue implements PartitionName {
     if ((messages.at(-1)?.offset ?? 0n) >= this.#known.end) this.#known = { end, atMs: nowMs };
     this.#batches.push({ messages, times: [], bytes, knownMs: this.#known.atMs });
     this.bytes += bytes;
-    this.#idleSinceMs = undefined;
     this.#behindSinceMs = nowMs;
   }
 
@@ -244,9 +241,7 @@ export class SourceQueue implements PartitionName {
   }
 
   /** Whether other sources must wait for this one, which is empty. */
-  isAwaited(nowMs: number, idleWaitMs: number): boolean {
-    this.#idleSinceMs ??= nowMs;
-    const isFetching = this.#behindSinceMs !== undefined && nowMs - this.#behindSinceMs < FETCH_WAIT_MS_MAX;
-    return isFetching || nowMs - this.#idleSinceMs < idleWaitMs;
+  isAwaited(nowMs: number): boolean {
+    return this.#behindSinceMs !== undefined && nowMs - this.#behindSinceMs < FETCH_WAIT_MS_MAX;
   }
 }

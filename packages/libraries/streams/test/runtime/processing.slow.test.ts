@@ -150,6 +150,20 @@ describe('sources', () => {
     expect(merged.map(({ timestamp }) => timestamp)).toEqual(times);
   });
 
+  test('a record waits for idleWaitMs also if the other source has been empty for longer', async () => {
+    const { run, producer, watch, cluster } = await stage({ partitions: 1 });
+    await cluster.createTopic('merged', { partitions: 1 });
+    const merged = watch('merged', string());
+    const send = (name: string, timestamp: number) => producer.send(name, { value: '', timestamp });
+    await send('words', 10);
+    const app = await run(merging(), { idleWaitMs: 1_000 });
+    await app.caughtUp();
+    await send('words', 30);
+    await until(() => app.tasks()[0]?.lag).toBe(1);
+    await send('other', 20);
+    await until(() => merged.map(({ timestamp }) => timestamp)).toEqual([10, 20, 30]);
+  });
+
   test('an empty one is awaited for idleWaitMs, and no longer', async () => {
     const { run, producer, watch, cluster } = await stage({ partitions: 1 });
     await cluster.createTopic('merged', { partitions: 1 });

@@ -77,6 +77,8 @@ export interface Case {
   /** The inputs that are sent during a pause. */
   readonly unattended: readonly Input[];
   readonly script: readonly Action[];
+  /** The option of the application. Default 0. */
+  readonly idleWaitMs?: number;
 }
 
 type Setting = Omit<Case, 'inputs' | 'unattended' | 'script'> & { readonly unitMs: number };

@@ -115,7 +115,11 @@ class User {
     this.#instances = Array.from({ length: of.instanceCount }, (_, index) =>
       site.machine<Application>(`instance-${index}`, {
         boot: async (own) => {
-          const application = await builderOf(of).run({ ...APPLICATION, client: clientOn(own) });
+          const application = await builderOf(of).run({
+            ...APPLICATION,
+            idleWaitMs: of.idleWaitMs,
+            client: clientOn(own),
+          });
           application.closed.catch((error: unknown) => this.#outcome.stops.push(String(error)));
           return application;
         },

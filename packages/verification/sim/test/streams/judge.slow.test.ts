@@ -10,6 +10,8 @@ import { KNOWN_FAULTS } from './known-faults.ts';
 import { caseText, faultOf } from './verdict.ts';
 
 const LOG_LINES = 30;
+/** The updates of a count by a new key had the times of their arrival order. */
+const FAILED_ONCE = [166, 787];
 
 const SELECTION = env['JUDGE_SEEDS'];
 const [FIRST = 0, LAST = FIRST] = (SELECTION ?? '0-999').split('-').map(Number);
@@ -21,7 +23,9 @@ function isJudged(seed: number): boolean {
 }
 
 describe('streams and the batch model', () => {
-  const onCluster = SELECTION ? SEEDS : sampled(SEEDS, KINDS.length + TROUBLES.length);
+  const onCluster = SELECTION
+    ? SEEDS
+    : sampled([...new Set([...FAILED_ONCE, ...SEEDS])], FAILED_ONCE.length + KINDS.length + TROUBLES.length);
 
   test.for(onCluster.filter(isJudged))('seed %i on a cluster', async (seed) => {
     const drawn = drawCase(seed);
@@ -46,6 +50,11 @@ describe('streams and the batch model', () => {
     [560, 'letters', 'a'],
   ] as const)('the trouble of seed %i has an effect: its %s', async ([seed, part, text]) => {
     expect((await runOnCluster(drawCase(seed)))[part][0]).toContain(text);
+  });
+
+  test.for([126, 962])('seed %i has a table whose producer lags, and idleWaitMs covers that', async (seed) => {
+    const drawn = { ...drawCase(seed), idleWaitMs: 8_000 };
+    expect(faultOf(drawn, await runOnCluster(drawn))).toBeUndefined();
   });
 
   test.for(KNOWN_FAULTS)('known fault: $name', async ({ seed, mayShow }) => {
