@@ -28,8 +28,6 @@ import { TaskTime, timeHostOf } from './task-time.ts';
 import type { TimeWatch } from './time-watch.ts';
 import type { Ends, Writer } from './writer.ts';
 
-/** Decoded records that a source may hold. Further ones wait in the consumer, whose own limit then stops the fetches. */
-const QUEUE_BYTES_MAX = 256 * 1024;
 /** Records that the tasks may produce while the writer is busy. */
 export const BACKLOG_BYTES_MAX: number = 16 * 1024 * 1024;
 
@@ -169,7 +167,7 @@ export class RunningTask {
       'a source',
     );
     queue.push(messages, highWatermark, this.#context.clock.nowMs());
-    if (queue.bytes < QUEUE_BYTES_MAX) return;
+    if (!queue.isFull) return;
     queue.isPaused = true;
     this.#parts.consumer.pause([queue]);
   }
@@ -234,7 +232,7 @@ export class RunningTask {
       counters.processed++;
     }
     for (const queue of this.#queues) {
-      if (!queue.isPaused || queue.bytes >= QUEUE_BYTES_MAX) continue;
+      if (!queue.isPaused || queue.isFull) continue;
       queue.isPaused = false;
       consumer.resume([queue]);
     }

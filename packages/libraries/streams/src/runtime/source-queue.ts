@@ -17,6 +17,10 @@ export const FETCH_WAIT_MS_MAX = 30_000;
 const MAJORITY_COUNT = 3;
 /** Records after a jump in time that are asked. A device that was offline sends many of its own in a row. */
 const LOOK_AHEAD_COUNT = 1_000;
+/** Decoded records that a source may hold. Further ones wait in the consumer, whose own limit then stops the fetches. */
+const QUEUE_BYTES_MAX = 256 * 1024;
+/** The same while it waits for the records after a jump. Fewer of them are asked if they are large. */
+const LOOK_AHEAD_BYTES_MAX = 8 * 1024 * 1024;
 
 /** Where a queue begins. */
 export interface QueueStart extends Cursor {
@@ -61,6 +65,8 @@ export class SourceQueue implements PartitionName {
   /** The largest trusted time up to its first record. */
   #largestMs: number;
   #headPlace: Place | undefined;
+  /** Whether the place of its first record depends on records that are on their way. It counts as empty until then. */
+  #isUndecided = false;
   /** The end of the partition at the last fetch. */
   #end: bigint;
   #index = 0;
@@ -87,7 +93,11 @@ export class SourceQueue implements PartitionName {
 
   /** The record that is next. */
   get head(): Message | undefined {
-    return this.#first;
+    return this.#isUndecided ? undefined : this.#first;
+  }
+
+  get isFull(): boolean {
+    return this.bytes >= (this.#isUndecided ? LOOK_AHEAD_BYTES_MAX : QUEUE_BYTES_MAX);
   }
 
   /** Whether it has records, of which none may be processed yet. */
@@ -111,15 +121,18 @@ export class SourceQueue implements PartitionName {
     if (head === undefined || this.#headPlace !== undefined) return this.#headPlace;
     const timeMs = task.timeOf(this.source, head);
     if (timeMs > this.#trustedMs) this.#trustedMs = this.#horizonMs();
-    if (timeMs > this.#largestMs && timeMs <= this.#trustedMs && !this.#isOutlier(timeMs, task))
-      this.#largestMs = timeMs;
+    const isOutlier = timeMs > this.#trustedMs || this.#isOutlier(timeMs, task);
+    this.#isUndecided =
+      isOutlier === undefined && this.#behindSinceMs !== undefined && this.bytes < LOOK_AHEAD_BYTES_MAX;
+    if (this.#isUndecided) return undefined;
+    if (!isOutlier && timeMs > this.#largestMs) this.#largestMs = timeMs;
     this.headTimeMs = timeMs;
     this.#headPlace = this.#placeAt(head.offset);
     return this.#headPlace;
   }
 
-  /** Whether the time of its head must not count, because it would hold up the records behind it. */
-  #isOutlier(timeMs: number, task: Pick<Task, 'timeOf'>): boolean {
+  /** Whether the time of its head must not count, because it would hold up those behind it; undefined if too few are here. */
+  #isOutlier(timeMs: number, task: Pick<Task, 'timeOf'>): boolean | undefined {
     const behindMs = timeMs - GRACE_MS_DEFAULT;
     if (behindMs <= this.#largestMs) return false;
     let [majority, count] = [0, 0];
@@ -135,7 +148,7 @@ export class SourceQueue implements PartitionName {
           return true;
       }
     }
-    return false;
+    return undefined;
   }
 
   #placeAt(offset: bigint): Place {

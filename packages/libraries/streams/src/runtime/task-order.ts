@@ -64,7 +64,7 @@ export class TaskOrder {
 
   /** Whether it must know how far its sources are fetched. */
   get isMerging(): boolean {
-    return this.#queues.length > 1 || this.#sorted.length > 0;
+    return this.#queues.length > 1 || this.#sorted.length > 0 || this.#sent.size > 0;
   }
 
   /** Shows the sorted queues their marks. */
@@ -75,7 +75,7 @@ export class TaskOrder {
 
   /** Returns the source whose record is next, unless an empty one is awaited. */
   next(isAwaited: IsAwaited): SourceQueue | undefined {
-    if (!this.isMerging && this.#sent.size === 0) return this.#queues[0];
+    if (!this.isMerging) return this.#queues[0];
     const first = this.#firstOf(this.#queues);
     if (first !== undefined) return this.#takeOrPass(first, this.#queues, first.nextPlace.timeMs, isAwaited);
     if (this.#queues.some(({ isHolding }) => isHolding)) this.#watch.hurry();

@@ -1,0 +1,73 @@
+import { describe, expect, test } from 'vitest';
+import { streams, string, topic, tumbling } from '../../src/index.ts';
+import { metric, stage, until, WORDS } from '../runtime/stage.ts';
+
+const HOUR_S = 3_600;
+const BASE_MS = Date.now() - 48 * HOUR_S * 1_000;
+const OUT = topic('order', string(), string());
+
+/** A record of partition 0, with its time in seconds. Nothing is expected for one that is `odd`. */
+type Sent = { readonly atS: number; readonly isOdd: boolean };
+
+const series = (count: number, fromS: number, stepS: number, isOdd: boolean): Sent[] =>
+  Array.from({ length: count }, (_, index) => ({ atS: fromS + index * stepS, isOdd }));
+const right = (count: number, fromS: number, stepS = 1): Sent[] => series(count, fromS, stepS, false);
+const odd = (count: number, fromS: number, stepS = 1): Sent[] => series(count, fromS, stepS, true);
+
+/** Returns how many right records a fold sees after a later one. Partition 1 has a twin of each. */
+async function misplaced(input: readonly Sent[]): Promise<number> {
+  const on = await stage({ partitions: 2 });
+  await on.cluster.createTopic(OUT.name, { partitions: 1 });
+  const results = on.watch(OUT.name, string());
+  const twins = input.flatMap(({ atS, isOdd }) => (isOdd ? [] : { atS: atS + 0.5, isOdd }));
+  for (const [partition, records] of [input, twins].entries())
+    for (const { atS, isOdd } of records)
+      on.producer.enqueue(WORDS.name, { value: isOdd ? 'odd' : `${atS}`, partition, timestamp: BASE_MS + 1_000 * atS });
+  await on.producer.flush();
+  const builder = streams();
+  builder
+    .stream(WORDS)
+    .groupBy(() => 'all', string())
+    .reduce((_, value) => value)
+    .to(OUT);
+  await on.run(builder);
+  await until(() => results.length).toBe(input.length + twins.length);
+  const times = results.flatMap(({ value }) => (value === 'odd' ? [] : Number(value)));
+  let [count, latestS] = [0, 0];
+  for (const atS of times) {
+    if (atS < latestS) count++;
+    latestS = Math.max(latestS, atS);
+  }
+  return count;
+}
+
+/** Returns how many records windows of a minute find late. */
+async function late(input: readonly Sent[]): Promise<number> {
+  const on = await stage({ partitions: 1 });
+  for (const { atS } of input)
+    on.producer.enqueue(WORDS.name, { key: 'k', value: '', timestamp: BASE_MS + 1_000 * atS });
+  await on.producer.flush();
+  const builder = streams();
+  builder.stream(WORDS).groupByKey().windowedBy(tumbling('1m')).count();
+  const app = await on.run(builder);
+  await app.caughtUp();
+  return metric(app, 'dropped_records_total');
+}
+
+describe('wrong clocks in a backlog', () => {
+  test.for<[string, Sent[]]>([
+    ['one record an hour ahead', [...right(10, 0), ...odd(1, HOUR_S), ...right(90, 10)]],
+    ['a device that was offline', [...right(61, 0, 10), ...odd(600, 1), ...right(10, 610, 10)]],
+    ['the last of a fetch', right(15_000, 0).flatMap((it) => (it.atS % 3 ? it : [...odd(1, 20 * HOUR_S), it]))],
+  ])('the others keep their order: %s', async ([, input]) => {
+    expect(await misplaced(input)).toBe(0);
+  });
+
+  const start = right(1_001, 0);
+  test.for<[string, Sent[]]>([['900 in a row', [...start, ...odd(900, HOUR_S), ...right(600, 1_001)]]])(
+    'no other is late: %s',
+    async ([, input]) => {
+      expect(await late(input)).toBe(0);
+    },
+  );
+});
