@@ -6,7 +6,7 @@ import { guarded } from '../task/failure.ts';
 import type { TaskContext } from '../task/task-context.ts';
 import type { Duration } from '../topology/duration.ts';
 import type { Receive } from '../topology/graph.ts';
-import { graceAfterMs, hasOwnTimes, stepsBefore } from '../topology/lineage.ts';
+import { graceAfterMs, hasOwnTimes, reachThroughTopic, stepsBefore } from '../topology/lineage.ts';
 import { graceOf } from '../windows/windows.ts';
 import { arePlacedDifferently, commonKey, guardedJoiners, type Joiners, kindOf } from './joiners.ts';
 
@@ -24,15 +24,18 @@ export function joinStreamTable<K, L, R, Out>(
   joiners: Joiners<L, R, Out>,
   { name = `${stream.anchor}-${table.anchor}-join`, grace }: TableJoinOptions,
 ): Flow<K | null, Out> {
+  const { steps } = stream.graph;
   const placement = arePlacedDifferently(stream, table) ? undefined : stream.placement;
   const key = commonKey<K | null>(name, { ...stream, placement }, table);
   const valued = keepValued({ ...stream, key }, name);
   const usable: Flow<K | null, L> = joiners.left ? valued : keepKeyed(valued, name);
-  const input = placement
+  const stays = placement !== undefined && !reachThroughTopic(steps, stream.time.sources, table.outlet.step);
+  const placed = stays
     ? checkPlacement(usable, name)
     : repartition(usable, name, { partitioner: partitionerTo(table, name) });
+  // A repartition that is only there for the order must not rename the stores after it.
+  const input = placement === undefined ? placed : { ...placed, anchor: stream.anchor };
   input.graph.copartition([...input.origins, ...table.origins]);
-  const { steps } = input.graph;
   const { graceMs } = graceOf(grace);
   const step = {
     kind: `${kindOf(joiners)}Table`,

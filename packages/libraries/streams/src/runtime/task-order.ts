@@ -87,10 +87,10 @@ export class TaskOrder {
     const last = this.#sent.get(name);
     if (last === undefined) return output;
     const { sorted } = this.#context.plan.topology.time;
-    const { feeders = [], isSelfJoin } = sorted.get(name) ?? {};
+    const { feeders = [] } = sorted.get(name) ?? {};
     // A left table is ahead of its requests, and must not delay the responses to them.
     const isAhead = leadsToAny(sorted, this.#source, feeders);
-    const place = isSelfJoin ? BEFORE_ALL : isAhead ? this.#place : later(last, this.#place);
+    const place = isAhead ? this.#place : later(last, this.#place);
     if (!isAhead) this.#sent.set(name, place);
     return { ...output, headers: [...output.headers, stampHeader(place, this.#watch.order.floorMsOf(name))] };
   }
@@ -119,7 +119,7 @@ export class TaskOrder {
   }
 
   /**
-   * Takes a source, or else another one that feeds the foreign-key join for which it waits.
+   * Takes a source, or else another one that feeds the topic for which it waits.
    *
    * @param fromMs the least time of all heads
    */

@@ -26,7 +26,7 @@ export class TaskContext {
   readonly advancers: (() => void)[] = [];
   /** Names of the topics whose time a step follows. */
   readonly followed: ReadonlySet<string>;
-  /** The topics that may run far ahead of the others. Their time reaches `streamTimeMs` through a foreign-key join. */
+  /** The topics that may run far ahead of the others. Their time reaches `streamTimeMs` through a topic that they feed. */
   readonly farAhead: ReadonlySet<string>;
   /** The times of the sources of which this task has a partition. */
   readonly sourceTimes: Map<string, PartitionTime> = new Map();

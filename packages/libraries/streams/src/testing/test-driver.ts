@@ -239,8 +239,12 @@ export class TestDriver implements Disposable {
       const hasAdvanced = this.#queue.length === 0 && this.#time.advance(this.#running, endOf);
       const queue = this.#queue;
       if (queue.length === 0 && !hasAdvanced) return;
-      this.#queue = [];
-      for (const { topic, message } of queue) {
+      // A stream waits for the updates of a joined table that stem from the same record.
+      const { updates, others = [] } = Object.groupBy(queue, ({ topic }) =>
+        topic.isInternal && this.#topology.time.joined.has(topic.name) ? 'updates' : 'others',
+      );
+      this.#queue = updates === undefined ? [] : others;
+      for (const { topic, message } of updates ?? others) {
         for (const { subtopology, partition, isGlobal, task } of this.#running) {
           const source = isGlobal || partition === message.partition ? sourceOf(subtopology, topic) : undefined;
           if (source !== undefined) task.process(source, message);

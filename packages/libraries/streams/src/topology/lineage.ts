@@ -1,5 +1,6 @@
 // Which steps lead to which, also through internal topics, and what follows from that for joins of a stream with a table.
-import { GRACE_MS_DEFAULT, SKEW_MS_MAX } from '../task/progress.ts';
+import { GRACE_MS_DEFAULT } from '../task/progress.ts';
+import type { TopicRef } from '../task/topic-ref.ts';
 import type { Step } from './graph.ts';
 
 /**
@@ -17,6 +18,13 @@ export function stepsBefore(steps: readonly Step[], last: Step): Step[] {
   const found = new Set([last]);
   for (const step of found) for (const other of steps) if (feeds(other, step)) found.add(other);
   return [...found];
+}
+
+/** Whether records of these sources reach a table through an internal topic. A source cannot wait for what it feeds. */
+export function reachThroughTopic(steps: readonly Step[], sources: readonly TopicRef[], table: Step): boolean {
+  return stepsBefore(steps, table).some(
+    ({ sink, time }) => sink !== undefined && time?.sources.some((source) => sources.includes(source)),
+  );
 }
 
 /** Returns the longest grace of the steps after this one; 0 without one. */
@@ -49,12 +57,11 @@ export function sourcesAhead(steps: readonly Step[]): Set<string> {
 }
 
 /**
- * Returns how far these sources may get ahead of the other ones of their task. If that can change a result, it is only as
- * much as clocks may differ. With less, the task could not keep up with a busy left table.
+ * Returns how far these sources may get ahead of the other ones of their task; undefined if any lead can change a result.
  *
  * @param group the steps of the task
  */
-export function passingLeadMs(group: readonly Step[], sources: ReadonlySet<string>): number {
+export function passingLeadMs(group: readonly Step[], sources: ReadonlySet<string>): number | undefined {
   const reach = (isOwn: boolean, isBuffered: (step: Step) => boolean): Set<Step> => {
     const found = new Set(
       group.filter(({ source }) => source !== undefined && sources.has(source.topic.name) === isOwn),
@@ -70,7 +77,7 @@ export function passingLeadMs(group: readonly Step[], sources: ReadonlySet<strin
   if (staysApart(({ needOrder }) => needOrder !== undefined)) return Number.POSITIVE_INFINITY;
   return staysApart(({ needOrder, readsHistory = false }) => needOrder !== undefined || readsHistory)
     ? GRACE_MS_DEFAULT
-    : SKEW_MS_MAX;
+    : undefined;
 }
 
 /** Groups the steps that pass records to one another or share a store. */

@@ -1,5 +1,4 @@
 import { present } from '@moldau/base';
-import { SKEW_MS_MAX } from '../task/progress.ts';
 import type { Task, TaskHost } from '../task/task.ts';
 import { TaskContext } from '../task/task-context.ts';
 import type { TopicRef } from '../task/topic-ref.ts';
@@ -12,7 +11,7 @@ export function createTask(
   host: TaskHost,
   { cacheBytesMax, time: { followed, passing } }: { readonly cacheBytesMax: number; readonly time: TimePlan },
 ): Task {
-  const farAhead = new Set([...passing].flatMap(([name, leadMs]) => (leadMs > SKEW_MS_MAX ? name : [])));
+  const farAhead = new Set(passing.keys());
   const task = new TaskContext(host, { followed, farAhead });
   const readers = new Map(steps.flatMap(({ source }) => (source ? [[source.topic.name, source.open(task)]] : [])));
   const readerOf = ({ name }: TopicRef): SourceReader => present(readers.get(name), 'the source');

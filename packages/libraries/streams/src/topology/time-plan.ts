@@ -1,4 +1,5 @@
 import type { TopicRef } from '../task/topic-ref.ts';
+import { TopologyError } from '../topology-error.ts';
 import type { Step } from './graph.ts';
 import { connectedSteps, passingLeadMs, sourcesAhead } from './lineage.ts';
 
@@ -22,10 +23,8 @@ export interface SortedTopic {
   readonly feeders: readonly string[];
   /** Whether the other sources of its reader wait for it. In a cycle, each record would wait for a commit. */
   readonly isAwaited: boolean;
-  /** Only for a topic of a foreign-key join: all sources that lead to it. They cannot wait for it. */
+  /** Only in a cycle that decides which rows a stream meets: all sources that lead to it. They cannot wait for it. */
   readonly causes?: ReadonlySet<string>;
-  /** Whether it has the responses of a table to its own rows. That table cannot wait for the requests, so it is ahead. */
-  readonly isSelfJoin?: boolean;
 }
 
 /** Where a topology needs event time. Topics have their names in the topology. */
@@ -44,13 +43,13 @@ export interface TimePlan {
   /** Those of them that are read ahead of the other sources by the default grace. */
   readonly ahead: ReadonlySet<string>;
   /**
-   * The sources that go on while their task waits for the foreign-key join which they feed, and by how many ms at most.
+   * The sources that go on while their task waits for a topic which they feed, and by how many ms at most.
    * Otherwise each of their records would cost the stream a round trip.
    */
   readonly passing: ReadonlyMap<string, number>;
 }
 
-/** Finds the topics that lead to the steps which need time. */
+/** Finds the topics that lead to the steps which need time. @throws TopologyError */
 export function planTime(steps: readonly Step[], subtopologies: readonly Ends[]): TimePlan {
   const writes = (sink: TopicRef | undefined, name: string): boolean => sink?.isInternal === true && sink.name === name;
   const feedersOf = ({ name }: TopicRef): TopicRef[] =>
@@ -83,20 +82,22 @@ export function planTime(steps: readonly Step[], subtopologies: readonly Ends[])
     steps.flatMap(({ tableTime }) => tableTime?.sources ?? []),
     timesOf,
   );
+  // Without a history, a table must wait for its stream too.
+  const streams = closure(
+    steps.flatMap(({ readsHistory, time }) => (readsHistory === false ? (time?.sources ?? []) : [])),
+    timesOf,
+  );
   const sorted = new Map<string, SortedTopic>();
   for (const step of steps) {
     const topic = step.source?.topic;
     if (topic?.isInternal !== true) continue;
     const feeders = namesOf(timesOf(topic));
-    if (step.kind === 'repartition') {
-      sorted.set(topic.name, { feeders, isAwaited: awaited.includes(topic) });
-    } else if (tables.includes(topic)) {
+    const isJoined = tables.includes(topic) || (step.kind === 'repartition' && streams.includes(topic));
+    if (isJoined && upstreamOf(topic).has(topic.name)) {
       const causes = new Set(namesOf(closure(timesOf(topic), timesOf)));
-      const isSelfJoin = steps.some(({ sink, time }) => {
-        const names = writes(sink, topic.name) ? namesOf(time?.sources ?? []) : [];
-        return names.some((name) => leadsToAny(sorted, name, names));
-      });
-      sorted.set(topic.name, { feeders, isAwaited: true, causes, isSelfJoin });
+      sorted.set(topic.name, { feeders, isAwaited: true, causes });
+    } else if (step.kind === 'repartition') {
+      sorted.set(topic.name, { feeders, isAwaited: awaited.includes(topic) });
     }
   }
   const ranks = [
@@ -114,7 +115,7 @@ export function planTime(steps: readonly Step[], subtopologies: readonly Ends[])
   };
 }
 
-/** Whether the records of a source lead to one of these topics of a foreign-key join, and so run ahead of it. */
+/** Whether the records of a source lead to one of these topics in a cycle, and so run ahead of it. */
 export function leadsToAny(sorted: TimePlan['sorted'], source: string, topics: readonly string[]): boolean {
   return topics.some((name) => sorted.get(name)?.causes?.has(source));
 }
@@ -122,7 +123,19 @@ export function leadsToAny(sorted: TimePlan['sorted'], source: string, topics: r
 function passingIn(group: readonly Step[], sorted: TimePlan['sorted']): [string, number][] {
   const sources = group.flatMap(({ source }) => source?.topic.name ?? []);
   const causes = sources.filter((name) => leadsToAny(sorted, name, sources));
-  const leadMs = Math.min(...sources.map((name) => passingLeadMs(group, sorted.get(name)?.causes ?? new Set())));
+  const leadMsFor = (name: string): number => {
+    const own = sorted.get(name)?.causes ?? new Set();
+    const leadMs = passingLeadMs(group, own);
+    if (leadMs !== undefined) return leadMs;
+    const ahead = sources.filter((source) => own.has(source)).join(', ');
+    throw new TopologyError(
+      `a stream would join rows of the wrong time: ${ahead} must run ahead to feed the topic ${name}, but also ` +
+        'meets other records of its task, or a processor. Give each use of a stream or table that is used twice, and ' +
+        'the output of such a processor, a copy of its own: stream.repartition({ name }), or ' +
+        'table.toStream().repartition({ name }).toTable(). If the application has state, run "moldau streams reset"',
+    );
+  };
+  const leadMs = Math.min(...sources.map(leadMsFor));
   return causes.map((name) => [name, leadMs]);
 }
 
