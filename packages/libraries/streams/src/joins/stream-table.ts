@@ -1,9 +1,20 @@
-import { checkSameBuilder, EXPIRED, extend, type Flow, isPresent, labelOf, type TableFlow } from '../steps/flow.ts';
+import {
+  checkSameBuilder,
+  EXPIRED,
+  extend,
+  type Flow,
+  isPresent,
+  labelOf,
+  requireCodec,
+  type TableFlow,
+} from '../steps/flow.ts';
 import { checkPlacement, partitionerTo } from '../steps/placement.ts';
-import type { GlobalTable } from '../steps/tables.ts';
+import { type GlobalTable, isBeforeCompacted } from '../steps/tables.ts';
 import { keepKeyed, keepValued, repartition } from '../steps/topics.ts';
-import { guarded } from '../task/failure.ts';
-import type { TaskContext } from '../task/task-context.ts';
+import { JoinedKeys } from '../stores/joined-keys.ts';
+import { encoderOf, guarded } from '../task/failure.ts';
+import { BEFORE_ALL, later } from '../task/place.ts';
+import { perTask, type TaskContext } from '../task/task-context.ts';
 import type { Duration } from '../topology/duration.ts';
 import type { Receive } from '../topology/graph.ts';
 import { graceAfterMs, hasOwnTimes, reachThroughTopic, stepsBefore } from '../topology/lineage.ts';
@@ -44,12 +55,18 @@ export function joinStreamTable<K, L, R, Out>(
     tableTime: table.time,
     readsHistory: hasOwnTimes(steps, table.outlet.step),
   };
+  const joinedKeysOf = step.readsHistory ? undefined : reportMissedUpdates(table, name);
+  const tableSources = table.time.sources.filter((source) => !input.time.sources.includes(source));
   const joined = extend<K | null, L, K | null, Out>(input, step, (next, task) => {
-    const read = table.lookup(task);
+    const [read, joinedKeys] = [table.lookup(task), joinedKeysOf?.(task)];
     return lookUpAndJoin(
       { task, name, joiners, next },
       (_value, rowKey) => rowKey,
       (rowKey: K, atMs) => {
+        if (!step.readsHistory && isBeforeCompacted(task, tableSources)) return undefined;
+        const place = task.place ?? { ...BEFORE_ALL, timeMs: Math.min(atMs, input.time.of(task)) };
+        task.joined = later(task.joined, place);
+        joinedKeys?.note(rowKey, place.timeMs);
         const row = read(rowKey, atMs);
         return row === EXPIRED ? undefined : row.value;
       },
@@ -61,6 +78,22 @@ export function joinStreamTable<K, L, R, Out>(
     graceMs: () => (grace === undefined ? Math.max(graceMs, graceAfterMs(steps, joined.outlet.step)) : graceMs),
   });
   return { ...joined, key };
+}
+
+/**
+ * Makes a dead letter of an update of a computed table if a record has missed it. Such a row has no time of its own, so
+ * the order of the input decides. Returns where the join must note its keys.
+ */
+function reportMissedUpdates<K>(table: TableFlow<K, unknown>, name: string): (task: TaskContext) => JoinedKeys<K> {
+  const encodeKey = encoderOf(name, requireCodec(table.key, 'key', name));
+  const joinedKeysOf = perTask((task) => new JoinedKeys(task, encodeKey));
+  table.outlet.attach((task) => {
+    const joinedKeys = joinedKeysOf(task);
+    return (key) => {
+      if (task.isOvertaken && (task.place?.timeMs ?? 0) <= joinedKeys.latestMs(key)) task.drop(name, 'late');
+    };
+  });
+  return joinedKeysOf;
 }
 
 /** Joins each record with a row of a global table. */

@@ -5,9 +5,9 @@
 import { STREAMS_OFFSET_PREFIX } from '@moldau/base';
 import type { HistoryMark } from '@moldau/client';
 import { OBEYS_ADDRESSES } from '@moldau/records';
+import type { Place } from '../task/place.ts';
 import { DROP_REASONS, type DropReason } from '../task/task.ts';
 import type { TimeReport } from '../task/time-report.ts';
-import type { Place } from '../time/place.ts';
 
 const PROGRESS_PREFIX = 'to.';
 const POSITION_PREFIX = 'at.';
@@ -47,6 +47,7 @@ export function encodeMetadata({
   timeMs,
   jumpMs,
   witnesses,
+  joined,
   setBackMs,
   progress,
   positions,
@@ -63,6 +64,7 @@ export function encodeMetadata({
   if (setBackMs > 0) text += ` setBackMs=${setBackMs}`;
   for (const [tag, progressMs] of progress) text += ` ${PROGRESS_PREFIX}${tag}=${progressMs}`;
   for (const [tag, offset] of positions) text += ` ${POSITION_PREFIX}${tag}=${offset}`;
+  if (joined !== undefined) text += ` joined=${textOf(joined)}`;
   if (next !== undefined) text += ` next=${textOf(next)}`;
   for (const [tag, place] of sent) text += ` ${SENT_PREFIX}${tag}=${textOf(place)}`;
   if (done !== undefined) text += ` done=${textOf(done.through)}:${done.through.at}:${done.end}`;
@@ -75,18 +77,20 @@ function textOf({ timeMs, lane, offset }: Place): string {
   return `${timeMs}:${lane}:${offset}`;
 }
 
-function placesIn(text: string): Pick<OffsetMetadata, 'next' | 'sent' | 'done'> {
+function placesIn(text: string): Pick<OffsetMetadata, 'joined' | 'next' | 'sent' | 'done'> {
   const sent = new Map<string, Place>();
   let done: Done | undefined;
   let next: Place | undefined;
+  let joined: Place | undefined;
   for (const [, name = '', numbers = ''] of text.matchAll(/(?<= )([\w.]+)=((?:-1|\d{1,16})(?::\d{1,16}){2,4})\b/g)) {
     const [timeMs = -1, lane = 0, offset = 0, at = 0, end = 0] = numbers.split(':').map(Number);
     const place = { timeMs, lane, offset };
+    if (name === 'joined') joined = place;
     if (name === 'next') next = place;
     if (name.startsWith(SENT_PREFIX)) sent.set(name.slice(SENT_PREFIX.length), place);
     if (name === 'done') done = { through: { ...place, at }, end };
   }
-  return { ...(next && { next }), ...(sent.size > 0 && { sent }), ...(done && { done }) };
+  return { ...(joined && { joined }), ...(next && { next }), ...(sent.size > 0 && { sent }), ...(done && { done }) };
 }
 
 /** Ignores the fields that it does not know. */

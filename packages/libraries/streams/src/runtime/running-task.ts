@@ -121,6 +121,8 @@ export class RunningTask {
       time: timeHostOf(context, reports),
       isCompacted: ({ topic, offset }) =>
         this.#queues.some((each) => each.topic === topic && offset < each.cleanOffset),
+      isNextCompacted: (source) =>
+        this.#queues.some((each) => each.source === source && (each.head?.offset ?? Infinity) < each.cleanOffset),
       wallClockMs: () => context.clock.wallMs(),
       store: (name) =>
         state !== undefined && subtopology.stores.some((each) => each.name === name)
@@ -226,7 +228,7 @@ export class RunningTask {
       this.#isDirty = true;
       this.#hasProcessed = true;
       this.#time.choose(queue);
-      this.#task.process(queue.source, message);
+      this.#task.process(queue.source, message, this.#order.placeOf(message));
       this.#time.processed(queue, message);
       queue.shift();
       counters.processed++;

@@ -8,9 +8,9 @@
  */
 import type { Message } from '@moldau/client';
 import { copyOf } from '../stores/layout.ts';
+import { BEFORE_ALL, comparePlaces, earlier, later, type Place, stampIn } from '../task/place.ts';
 import { Heap } from '../time/heap.ts';
 import type { OrderMark } from '../time/order-board.ts';
-import { BEFORE_ALL, comparePlaces, earlier, later, type Place, stampIn } from '../time/place.ts';
 import { type Done, decodeMetadata } from './offset-metadata.ts';
 import { bytesOf } from './read-logs.ts';
 import { type QueueStart, SourceQueue } from './source-queue.ts';

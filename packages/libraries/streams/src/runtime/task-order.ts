@@ -1,8 +1,8 @@
-import type { Consumer } from '@moldau/client';
+import type { Consumer, Message } from '@moldau/client';
+import { BEFORE_ALL, comparePlaces, laneOf, type Place, stampHeader } from '../task/place.ts';
 import type { Output, Task } from '../task/task.ts';
 import { tagOf } from '../task/time-report.ts';
 import type { TopicRef } from '../task/topic-ref.ts';
-import { BEFORE_ALL, comparePlaces, laneOf, later, type Place, stampHeader } from '../time/place.ts';
 import { leadsToAny } from '../topology/time-plan.ts';
 import type { Subtopology } from '../topology/topology.ts';
 import type { Context } from './context.ts';
@@ -10,6 +10,9 @@ import { decodeMetadata, type OffsetMetadata } from './offset-metadata.ts';
 import { SortedQueue } from './sorted-queue.ts';
 import { type QueueStart, SourceQueue } from './source-queue.ts';
 import type { TimeWatch } from './time-watch.ts';
+
+/** The offset in a place that a feeder has raised, because the record came too late for its own. No log is that long. */
+const RAISED_OFFSET = 2 ** 48 - 1;
 
 /** Returns the queue for a source of a task. */
 export function queueOf(
@@ -82,6 +85,13 @@ export class TaskOrder {
     return undefined;
   }
 
+  /** Returns the place of the record that `next` has chosen. Of one that was raised, only its timestamp tells. */
+  placeOf({ timestamp }: Message): Place | undefined {
+    const place = this.#place;
+    if (place === BEFORE_ALL) return undefined;
+    return place.offset === RAISED_OFFSET && timestamp < place.timeMs ? { ...place, timeMs: timestamp } : place;
+  }
+
   /** Adds its place to a record for a sorted topic. */
   stamp({ name }: TopicRef, output: Output): Output {
     const last = this.#sent.get(name);
@@ -90,7 +100,7 @@ export class TaskOrder {
     const { feeders = [] } = sorted.get(name) ?? {};
     // A left table is ahead of its requests, and must not delay the responses to them.
     const isAhead = leadsToAny(sorted, this.#source, feeders);
-    const place = isAhead ? this.#place : later(last, this.#place);
+    const place = isAhead || comparePlaces(this.#place, last) >= 0 ? this.#place : { ...last, offset: RAISED_OFFSET };
     if (!isAhead) this.#sent.set(name, place);
     return { ...output, headers: [...output.headers, stampHeader(place, this.#watch.order.floorMsOf(name))] };
   }

@@ -21,8 +21,6 @@ export interface CacheEntry<V> extends Stamped<V | null> {
   isDirty: boolean;
   /** `undoCount` of the task when `value` was known to match `encoded`. */
   undoCount: number;
-  /** The latest time of a record that was joined with it while it was cached; or -1. */
-  joinedMs: number;
 }
 
 /** Decoded values in front of a store with stamped values. */
@@ -97,7 +95,6 @@ export class ObjectCache<K, V> {
       encoded,
       isDirty: false,
       undoCount: task.undoCount,
-      joinedMs: -1,
     };
     this.#windows.set(windowStartMs, (this.#windows.get(windowStartMs) ?? new Map()).set(identity, entry));
     task.cacheBytes += ENTRY_BYTES + 2 * (storeKey.length + (encoded?.length ?? 0));

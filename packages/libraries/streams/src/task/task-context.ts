@@ -4,6 +4,7 @@
 import type { Message, RecordHeader } from '@moldau/client';
 import { Failure } from './failure.ts';
 import { PartitionTime } from './partition-time.ts';
+import { BEFORE_ALL, comparePlaces, later, type Place } from './place.ts';
 import { Schedules } from './schedules.ts';
 import type { DroppedRecord, DropReason, Output, TaskHost } from './task.ts';
 import type { TopicRef } from './topic-ref.ts';
@@ -38,6 +39,10 @@ export class TaskContext {
   largestMs = -1;
   /** The progress of the current record's feeder when it sent the record, if that was later; otherwise -1. */
   feederTimeMs = -1;
+  /** Of the record that it processes. Missing in the test driver, and if the task merges nothing. */
+  place: Place | undefined;
+  /** The latest place of a record that has met a table. */
+  joined: Place = BEFORE_ALL;
   input: Message | undefined;
   /** Headers of the record that is passing through the steps. */
   headers: readonly RecordHeader[] = NO_HEADERS;
@@ -56,12 +61,18 @@ export class TaskContext {
     this.host = host;
     this.followed = followed;
     this.farAhead = farAhead;
-    for (const [source, { streamTimeMs, timeMs = -1, jumpMs, witnesses }] of host.time.reports) {
+    for (const [source, { streamTimeMs, timeMs = -1, jumpMs, witnesses, joined }] of host.time.reports) {
+      this.joined = later(this.joined, joined ?? BEFORE_ALL);
       this.streamTimeMs = Math.max(this.streamTimeMs, streamTimeMs);
       // Only a followed source has a time of its own in the commit.
       const startMs = followed.has(source) || host.time.reports.size > 1 ? timeMs : streamTimeMs;
       this.sourceTimes.set(source, new PartitionTime(host.time, { timeMs: startMs, jumpMs, witnesses }));
     }
+  }
+
+  /** Whether its input belongs before a record that has already met a table. */
+  get isOvertaken(): boolean {
+    return this.input !== undefined && this.place !== undefined && comparePlaces(this.place, this.joined) < 0;
   }
 
   get isAttempting(): boolean {

@@ -1,5 +1,6 @@
 import type { Codec, DeclaredTopic, FrameWarning, Message, RecordHeader } from '@moldau/client';
 import type { ByteStore } from './byte-store.ts';
+import type { Place } from './place.ts';
 import type { TimeReport } from './time-report.ts';
 import type { TopicRef } from './topic-ref.ts';
 
@@ -62,6 +63,8 @@ export interface TaskHost {
   readonly isLoading?: () => boolean;
   /** Whether compaction may have removed older records of the key of this input. */
   readonly isCompacted?: (input: Message) => boolean;
+  /** Whether that holds for the next record of a source. It may have replaced a row that is gone. */
+  readonly isNextCompacted?: (source: TopicRef) => boolean;
   wallClockMs(): number;
   /** Returns a store of this subtopology, or a global store. */
   store(name: string): ByteStore;
@@ -102,7 +105,8 @@ export interface Task {
   timeOf(source: TopicRef, message: Message): number;
   /** Notes the time of the next record of a source, which waits while other sources go first. */
   noteWaiting(source: TopicRef, timeMs: number): void;
-  process(source: TopicRef, message: Message): void;
+  /** @param place of the record in the order of the input, if the runtime has merged or sorted it */
+  process(source: TopicRef, message: Message, place?: Place): void;
   /** Notes that no further record of a source is before this time. */
   raiseTime(source: TopicRef, timeMs: number): void;
   /** Notes that it has processed all records that a source has for now. */

@@ -1,5 +1,6 @@
 import { utf8Encode } from '@moldau/base';
 import { partitionOfKey } from '@moldau/client';
+import type { Place } from './place.ts';
 
 /** What a task commits about event time with the offset of one source. Times are Unix time in ms, and -1 is none. */
 export interface TimeReport {
@@ -11,6 +12,8 @@ export interface TimeReport {
   readonly jumpMs?: number | undefined;
   /** The records that bear a jump out so far, and the time that all of them have reached. */
   readonly witnesses?: { readonly count: number; readonly commonMs: number } | undefined;
+  /** The latest place of a record that the task has joined with a table. */
+  readonly joined?: Place | undefined;
   /** The most by which a processor of the task has set a timestamp back. */
   readonly setBackMs: number;
   /** The progress of the task in the repartition topics that it writes, by their tags. */

@@ -3,8 +3,8 @@
  * look: the commits first, and then the ends of the partitions, below which lies all that those commits have sent.
  */
 import { getOrCreate } from '@moldau/base';
+import { BEFORE_ALL, earlier, later, type Place } from '../task/place.ts';
 import type { SortedTopic } from '../topology/time-plan.ts';
-import { BEFORE_ALL, earlier, later, type Place } from './place.ts';
 import type { Sighting } from './time-board.ts';
 
 /** A reader that lags needs few marks, because its records have floors. */

@@ -5,10 +5,10 @@
  * partitions afterwards, all records before the least progress lie below these ends.
  */
 import { getOrCreate } from '@moldau/base';
+import type { Place } from '../task/place.ts';
 import { type TimeReport, tagOf } from '../task/time-report.ts';
 import type { CarriedTopic, TimePlan } from '../topology/time-plan.ts';
 import { type Mark, Marks } from './marks.ts';
-import type { Place } from './place.ts';
 
 /** Recent times that a pool remembers. With more, its quiet partitions advance in larger steps. */
 const HISTORY_COUNT_MAX = 1_024;

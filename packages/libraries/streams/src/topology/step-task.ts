@@ -38,8 +38,10 @@ export function createTask(
     noteWaiting({ name }, timeMs) {
       task.sourceTimes.get(name)?.noteWaiting(timeMs);
     },
-    process(source, message) {
+    process(source, message, place) {
+      task.place = place;
       task.attempt(message, readerOf(source).process);
+      task.place = undefined;
       task.streamSchedules.runDue(task.streamTimeMs);
       if (task.cacheBytes > cacheBytesMax) flush();
     },
@@ -68,6 +70,7 @@ export function createTask(
         timeMs: followed.has(name) ? timeMs : undefined,
         jumpMs,
         witnesses,
+        joined: task.joined.timeMs < 0 ? undefined : task.joined,
         setBackMs: Math.max(0, ...task.processors.map(({ setBackMs }) => setBackMs)),
         progress,
       };

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { type Builder, streams, tumbling } from '../../src/index.ts';
+import { type Builder, streams, TestDriver, tumbling } from '../../src/index.ts';
 import { driverOf, events, holds, LEFT, OUT, output, pair, play, RIGHT } from './scenario.ts';
 
 const ONE = { partitions: 1 };
@@ -83,6 +83,32 @@ describe('a stream joins a table as of its own time', () => {
     expect(driver.dropped.late).toBe(0);
     play(driver, '>k=Y@20 k=b@31');
     expect([output(driver), driver.dropped.late]).toEqual(['k=aX@30 k=bY@31', 1]);
+  });
+
+  test('after a restart, any update that is older than the last joined record is a dead letter', () => {
+    using driver = driverOf(joining, ONE);
+    play(driver, '>k=X@10 k=a@30');
+    driver.restart();
+    play(driver, '>k=Y@20 >k=Z@31');
+    expect(driver.deadLetters.map(({ timestamp }) => timestamp)).toEqual([20]);
+  });
+
+  test('a table that lags a little causes no false alarm, however many keys are joined and evicted', () => {
+    const builder = streams({ cacheBytesMax: 2 ** 20 });
+    builder.stream(LEFT).joinTable(builder.table(RIGHT), pair);
+    using driver = new TestDriver(builder.build(), ONE);
+    for (let round = 0; round < 101; round++) {
+      const timestamp = 100 * round;
+      const records = Array.from({ length: 1_000 }, (_, index) => ({
+        key: `${round}.${index}`,
+        value: 'a',
+        timestamp,
+      }));
+      driver.pipe(LEFT, records);
+      play(driver, `>other=${round}@${Math.max(0, timestamp - 500)}`);
+    }
+    play(driver, '>60.0=X@5999 >1.0=Y@99 >60.1=Z@6001');
+    expect(driver.deadLetters.map(({ timestamp }) => timestamp)).toEqual([5_999, 99]);
   });
 
   test.each(['itself', 'a copy'])('a record that is out of order meets its own count: %s', (through) => {

@@ -1,6 +1,6 @@
 import { present } from '@moldau/base';
 import { describe, expect, test } from 'vitest';
-import { type Builder, describeApplication, planReset, streams, string, topic } from '../../src/index.ts';
+import { type Builder, describeApplication, planReset, streams, string, type Table, topic } from '../../src/index.ts';
 import { pair } from '../dsl/scenario.ts';
 import { metric, stage, until, WORDS } from '../runtime/stage.ts';
 
@@ -225,7 +225,19 @@ describe('a stream joins a table on a cluster', () => {
     await until(on.values).toEqual(['old', 'old']);
   });
 
-  test('a record whose row was compacted away is a dead letter, and a guest is none', async () => {
+  test.each<[string, (users: Table<string, string>) => Table<string, string>, string[], string[]]>([
+    ['is read ahead', (users) => users, ['guest_', 'sameOld'], ['moved', 'deleted']],
+    [
+      'is not read ahead',
+      (users) => {
+        users.join(users, pair);
+        return users;
+      },
+      ['sameOld'],
+      ['moved', 'deleted', 'guest'],
+    ],
+    ['is computed', (users) => users.join(users, String), [], ['same', 'moved', 'deleted', 'guest']],
+  ])('a record whose row was compacted away is a dead letter, if the table %s', async (_name, use, results, lost) => {
     const on = await prepared();
     const users = topic('users', string(), string());
     const configs = { 'cleanup.policy': 'compact', 'segment.bytes': '4096' };
@@ -245,12 +257,15 @@ describe('a stream joins a table on a cluster', () => {
     for (const key of ['moved', 'deleted']) await send(WORDS, key, key, 40);
     const builder = streams();
     const custom = { partitioner: 'custom' } as const;
-    builder.stream(WORDS, custom).leftJoinTable(builder.table(users, custom), pair).to(OUT);
+    builder
+      .stream(WORDS, custom)
+      .leftJoinTable(use(builder.table(users, custom)), pair)
+      .to(OUT);
     const app = await on.run(builder);
-    await until(() => on.values().sort()).toEqual(['deleted_', 'guest_', 'movedNew', 'sameOld']);
+    await until(() => on.values().sort()).toEqual(['deleted_', 'movedNew', ...results].sort());
     await app.caughtUp();
     const letters = on.watch('app-dead-letters', string());
-    await until(() => letters.map(({ value }) => value)).toEqual(['moved', 'deleted']);
+    await until(() => letters.map(({ value }) => value)).toEqual(lost);
   });
 
   test('a reset names a compacted table as a loss only if it is joined', async () => {

@@ -2,7 +2,7 @@ import type { Message } from '@moldau/client';
 import { expect, test } from 'vitest';
 import { decodeMetadata, encodeMetadata } from '../../src/runtime/offset-metadata.ts';
 import { SortedQueue } from '../../src/runtime/sorted-queue.ts';
-import { BEFORE_ALL, comparePlaces, type Place, stampHeader, stampIn } from '../../src/time/place.ts';
+import { BEFORE_ALL, comparePlaces, type Place, stampHeader, stampIn } from '../../src/task/place.ts';
 import { type Draw, drawing } from './cases.ts';
 
 const SOURCE = { name: 'through', isInternal: true };

@@ -56,7 +56,7 @@ interface Batch {
 }
 
 /** As the manual states it: a key without a row takes its next one, if that is at most so much newer. */
-const SKEW_MS = 1_000;
+export const SKEW_MS = 1_000;
 
 /** Returns the records or the updates of rows. @param inputs in the order in which they were appended */
 export function batchResults(

@@ -98,6 +98,16 @@ export function isMisplaced({ sources, partitionCount }: Case, { topic, key, par
   return !isDeclared && partition !== partitionOfKey(utf8Encode(key), partitionCount);
 }
 
+/** Returns whether an update of a joined table is sent after a record that should have met it. */
+export function hasLaggingTable({ inputs, isLive }: Case): boolean {
+  let streamMs = 0;
+  for (const { timeMs, isAhead, isJoined } of isLive ? inputs : []) {
+    if (!isJoined) streamMs = Math.max(streamMs, isAhead ? 0 : timeMs);
+    else if (timeMs <= streamMs) return true;
+  }
+  return false;
+}
+
 function feedsJoinedTable(plan: Plan, topic: string): boolean {
   const steps = stepsOf(plan).flatMap((it) => (it.step === 'joinTable' ? stepsOf(it.table) : []));
   return steps.some((it) => 'topic' in it && it.topic === topic);

@@ -2,11 +2,10 @@
 import { env } from 'node:process';
 import { sampled, sized } from '@moldau/sim-host/test-tier';
 import { describe, expect, test } from 'vitest';
-import { drawCase, TROUBLES } from './cases.ts';
+import { drawCase, hasLaggingTable, TROUBLES } from './cases.ts';
 import { runOnCluster } from './cluster-run.ts';
 import { runInDriver } from './driver-run.ts';
 import { KINDS } from './kinds.ts';
-import { KNOWN_FAULTS } from './known-faults.ts';
 import { caseText, faultOf } from './verdict.ts';
 
 const LOG_LINES = 30;
@@ -17,9 +16,10 @@ const SELECTION = env['JUDGE_SEEDS'];
 const [FIRST = 0, LAST = FIRST] = (SELECTION ?? '0-999').split('-').map(Number);
 const SEEDS = Array.from({ length: LAST - FIRST + 1 }, (_, index) => FIRST + index);
 
+/** The model cannot tell what a missed update does to an aggregate after the join. */
 function isJudged(seed: number): boolean {
   const drawn = drawCase(seed);
-  return KNOWN_FAULTS.every(({ mayShow }) => !mayShow(drawn));
+  return 'records' in drawn.plan || !hasLaggingTable(drawn);
 }
 
 describe('streams and the batch model', () => {
@@ -36,8 +36,10 @@ describe('streams and the batch model', () => {
 
   test('the test driver has the same results', () => {
     const count = sized({ usual: KINDS.length * TROUBLES.length, nightly: SEEDS.length });
-    for (const seed of SEEDS.slice(0, count).filter(isJudged)) {
+    for (const seed of SEEDS.slice(0, count)) {
       const drawn = drawCase(seed);
+      // The order of a test's calls is that of its input, so an update of the same ms is not missed there.
+      if (hasLaggingTable(drawn)) continue;
       const fault = faultOf(drawn, runInDriver(drawn));
       if (fault !== undefined) expect.fail(`${caseText(drawn)}\n${fault}`);
     }
@@ -57,9 +59,10 @@ describe('streams and the batch model', () => {
     expect(faultOf(drawn, await runOnCluster(drawn))).toBeUndefined();
   });
 
-  test.for(KNOWN_FAULTS)('known fault: $name', async ({ seed, mayShow }) => {
-    const drawn = drawCase(seed);
-    expect(mayShow(drawn)).toBe(true);
-    expect(faultOf(drawn, { ...(await runOnCluster(drawn)), letters: [] })).toContain('are missing');
+  test('without idleWaitMs, dead letters account for all that a lagging table changes', async () => {
+    const drawn = drawCase(962);
+    const outcome = await runOnCluster(drawn);
+    expect(faultOf(drawn, outcome)).toBeUndefined();
+    expect(faultOf(drawn, { ...outcome, letters: [] })).toContain('are missing');
   });
 });

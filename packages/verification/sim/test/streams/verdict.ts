@@ -1,6 +1,6 @@
 /** Compares what an application has done with the batch model. */
-import { batchResults, type Input, lastRows, type Output, partitionTimes } from './batch-model.ts';
-import { type Case, isMisplaced } from './cases.ts';
+import { batchResults, type Input, lastRows, type Output, partitionTimes, SKEW_MS } from './batch-model.ts';
+import { type Case, hasLaggingTable, isMisplaced } from './cases.ts';
 import { planText, stepsOf } from './plan.ts';
 
 /** What a user sees of a run. */
@@ -23,7 +23,11 @@ export function faultOf(of: Case, { outputs, letters, stops, forgotten }: Outcom
     return stop && `it has stopped without a reason: ${stop}`;
   }
   const dead = new Set<Input>();
+  const missed: Input[] = [];
   for (const letter of letters) {
+    const updates = of.inputs.filter((it) => (it.value ?? '') === letter && overtakers(of, it).length > 0);
+    missed.push(...updates);
+    if (updates.length > 0) continue;
     const input = of.inputs.find(({ value }) => value === inputIn(letter));
     if (input === undefined) return `the dead letter ${JSON.stringify(letter)} is no input`;
     if (dead.has(input)) return `${input.value} is a dead letter twice`;
@@ -39,7 +43,21 @@ export function faultOf(of: Case, { outputs, letters, stops, forgotten }: Outcom
       ? all.map(({ key, value, timeMs }) => `${key} = ${value}${at(timeMs)}`)
       : [...lastRows(all)].map(([key, value]) => `${key} = ${value}`);
   const expected = batchResults(of.plan, counted, (record, row) => cameFirst(of, outputs, { record, row }));
-  return firstDifference(certain(of, lines(expected)), certain(of, lines(outputs)));
+  // The dead letter of an update stands for the records of its key that have missed it.
+  const excused = (hasLaggingTable(of) ? missed : []).flatMap((update) =>
+    overtakers(of, update).map(({ value }) => new RegExp(`^${update.key} = .*\\b${value}\\b`)),
+  );
+  const judged = (all: readonly Output[]): string[] =>
+    certain(of, lines(all)).filter((line) => !excused.some((each) => each.test(line)));
+  return firstDifference(judged(expected), judged(outputs));
+}
+
+/** Returns the records that were processed before an update of a joined table was sent, and that may belong to it. */
+function overtakers({ inputs, unattended, isLive }: Case, update: Input): Input[] {
+  if (!update.isJoined) return [];
+  const sent = inputs.slice(0, inputs.indexOf(update));
+  const before = isLive ? sent : unattended.length > 0 ? sent.filter((it) => !unattended.includes(it)) : [];
+  return before.filter(({ isJoined, isAhead, timeMs }) => !isJoined && !isAhead && update.timeMs <= timeMs + SKEW_MS);
 }
 
 /** Returns the value of the input that a value was made of. */
