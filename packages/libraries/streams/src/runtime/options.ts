@@ -24,7 +24,10 @@ export interface ApplicationOptions {
    * A transaction may be open for this time plus `commitIntervalMs`.
    */
   readonly sessionTimeoutMs?: number | undefined;
-  /** How long each record waits after its arrival while another source of its task has none, in ms; default 0. */
+  /**
+   * How long each record waits after its arrival while another source of its task has none, in ms. Default: 100 where a
+   * stream joins a table, else 0.
+   */
   readonly idleWaitMs?: number | undefined;
   /**
    * Time without a new record after which a partition takes its event time from the others, in ms, up to an hour; default
@@ -60,7 +63,7 @@ export interface ApplicationOptions {
   readonly onRestore?: ((task: TaskStatus) => void) | undefined;
 }
 
-type Defaulted = 'guarantee' | 'commitIntervalMs' | 'sessionTimeoutMs' | 'idleWaitMs' | 'quietAfterMs' | 'standbyCount';
+type Defaulted = 'guarantee' | 'commitIntervalMs' | 'sessionTimeoutMs' | 'quietAfterMs' | 'standbyCount';
 type AlsoDefaulted =
   'autoOffsetReset' | 'compression' | 'onBadRecord' | 'onOffsetOutOfRange' | 'retiredStores' | 'emptyStores';
 
@@ -83,7 +86,6 @@ export function settingsOf(options: ApplicationOptions): Settings {
     guarantee: options.guarantee ?? 'exactly-once',
     commitIntervalMs: options.commitIntervalMs ?? 100,
     sessionTimeoutMs: options.sessionTimeoutMs ?? 10_000,
-    idleWaitMs: options.idleWaitMs ?? 0,
     quietAfterMs: options.quietAfterMs ?? QUIET_AFTER_MS,
     standbyCount: options.standbyCount ?? 0,
     autoOffsetReset: options.autoOffsetReset ?? 'earliest',
@@ -99,7 +101,7 @@ export function settingsOf(options: ApplicationOptions): Settings {
   checkChoice('compression', settings.compression, ['none', 'gzip', 'snappy', 'lz4', 'zstd']);
   checkRange('commitIntervalMs', settings.commitIntervalMs, [1, 600_000]);
   checkRange('sessionTimeoutMs', settings.sessionTimeoutMs, [100, 300_000]);
-  checkRange('idleWaitMs', settings.idleWaitMs, [0, 3_600_000]);
+  if (settings.idleWaitMs !== undefined) checkRange('idleWaitMs', settings.idleWaitMs, [0, 3_600_000]);
   if (settings.quietAfterMs !== Number.POSITIVE_INFINITY)
     checkRange('quietAfterMs', settings.quietAfterMs, [1, 3_600_000]);
   if (settings.wallClockDelayMs !== undefined) {

@@ -33,6 +33,8 @@ export const BACKLOG_BYTES_MAX: number = 16 * 1024 * 1024;
 
 /** By default a topic rejects a timestamp that is an hour ahead. The rest is for the clock of the broker. */
 const OUTPUT_AHEAD_MS_MAX = 55 * 60_000;
+/** Healthy producers overtake each other by less. Each update that a record overtakes would be a dead letter. */
+const JOIN_IDLE_WAIT_MS = 100;
 
 /** Where a task continues. */
 export interface Start {
@@ -82,6 +84,7 @@ export class RunningTask {
   readonly #sinks = new Map<TopicRef, string>();
   readonly #time: TaskTime;
   readonly #order: TaskOrder;
+  readonly #idleWaitMs: number;
   /** By store: an offset that its changelog has reached when the next commit has succeeded. */
   readonly #changelogEnds = new Map<string, number>();
   /** Timestamps up to this are known to be accepted, which saves reading the clock. */
@@ -103,6 +106,9 @@ export class RunningTask {
     this.#partition = partition;
     this.#state = state;
     this.positions = start.sources;
+    const areTables = subtopology.sources.map(({ name }) => context.plan.topology.time.joined.has(name));
+    const joinsTable = areTables.includes(true) && areTables.includes(false);
+    this.#idleWaitMs = context.settings.idleWaitMs ?? (joinsTable ? JOIN_IDLE_WAIT_MS : 0);
     const clocks = timeHostOf(context, new Map());
     const horizonMs = (): number => plausibleMs(clocks);
     this.#queues = subtopology.sources.flatMap((source) =>
@@ -324,11 +330,8 @@ export class RunningTask {
   }
 
   readonly #isAwaited = (empty: SourceQueue, first: SourceQueue): boolean => {
-    const { clock, settings } = this.#context;
-    const nowMs = clock.nowMs();
-    return (
-      empty.isAwaited(nowMs) || nowMs - first.headKnownMs < settings.idleWaitMs || this.#time.isAwaited(empty, first)
-    );
+    const nowMs = this.#context.clock.nowMs();
+    return empty.isAwaited(nowMs) || nowMs - first.headKnownMs < this.#idleWaitMs || this.#time.isAwaited(empty, first);
   };
 
   #dropped(record: DroppedRecord): void {

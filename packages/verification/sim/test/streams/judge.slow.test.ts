@@ -59,7 +59,7 @@ describe('streams and the batch model', () => {
     expect(faultOf(drawn, await runOnCluster(drawn))).toBeUndefined();
   });
 
-  test('without idleWaitMs, dead letters account for all that a lagging table changes', async () => {
+  test('with the default idleWaitMs, dead letters account for all that a lagging table changes', async () => {
     const drawn = drawCase(962);
     const outcome = await runOnCluster(drawn);
     expect(faultOf(drawn, outcome)).toBeUndefined();

@@ -172,6 +172,37 @@ describe('latency of streams', () => {
       expect(commits).toBe(2);
     }));
 
+  test('a join waits for an update of its table that is 60 ms on its way, and writes no dead letter', () =>
+    cluster.asAdmin(async (client, ports) => {
+      const [orders, prices, bills] = [texts('orders'), texts('prices'), texts('bills')];
+      const topics = [orders, prices, bills].map(({ name }) => ({ name, partitions: 1, replicationFactor: 3 }));
+      await client.admin().createTopics(topics);
+      const builder = streams();
+      builder
+        .stream(orders)
+        .joinTable(builder.table(prices), (_, price) => price)
+        .to(bills);
+      await using producer = client.producer({ key: string(), value: string(), lingerMs: 0 });
+      for (const { name } of [prices, orders]) await producer.send(name, { key: 'tea', value: 'old' });
+      await using application = await builder.run({ applicationId: 'billing', client, replicationFactor: 3 });
+      await application.caughtUp();
+      await sleep(ports, 1_000);
+
+      const timestamp = ports.clock.wallMs();
+      await producer.send(orders.name, { key: 'tea', value: '', timestamp: timestamp + 1 });
+      await sleep(ports, 60);
+      await producer.send(prices.name, { key: 'tea', value: 'new', timestamp });
+      await application.caughtUp();
+
+      await using consumer = client.consumer({
+        assignments: [{ topic: bills.name, from: 'earliest' }],
+        value: string(),
+      });
+      const results = consumer[Symbol.asyncIterator]();
+      expect([await results.next(), await results.next()].map((each) => each.value?.value)).toEqual(['old', 'new']);
+      expect(await client.admin().listTopics()).not.toContain('billing-dead-letters');
+    }));
+
   test("with updates: 'latest', only the interval causes commits", () =>
     withApplication({ shape: thinning }, async ({ load, commitsDuring }) => {
       expect(await commitsDuring(() => load({ everyMs: 20, forMs: 3 * INTERVAL_MS }))).toBeOneOf([3, 4]);
