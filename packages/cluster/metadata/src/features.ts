@@ -44,6 +44,11 @@ export function allowsLossOffset(features: ReadonlyMap<string, number>): boolean
   return (features.get(METADATA_VERSION) ?? 0) >= RELEASE_0_4_LEVEL;
 }
 
+/** Whether topics may have an index of keys, and followers confirm their leader for its reads. */
+export function allowsKeyIndex(features: ReadonlyMap<string, number>): boolean {
+  return (features.get(METADATA_VERSION) ?? 0) >= RELEASE_0_4_LEVEL;
+}
+
 export function supportsFeature(ranges: readonly FeatureRange[], name: string, level: number): boolean {
   return ranges.some((range) => range.name === name && range.minLevel <= level && level <= range.maxLevel);
 }

@@ -41,6 +41,7 @@ test("configs: a topic's value takes precedence over the cluster's, and that ove
     declarations: [],
     isOwnQueueDeleted: false,
     jobIdWindowMs: 3_600_000,
+    keyIndex: 'none',
     isCopyDisabled: false,
     isResident: false,
     localRetentionMs: 604_800_000,

@@ -104,6 +104,14 @@ export {
   withFirstJobId,
 } from './job-id.ts';
 export { murmur2, partitionOfKey } from './key-hash.ts';
+export {
+  IF_VERSION,
+  type KeyVersion,
+  NO_VERSION,
+  parseVersion,
+  VERSION_OF_PREVIOUS,
+  versionText,
+} from './key-version.ts';
 export { letterTimestamp } from './letter-timestamp.ts';
 export { isProducerReset, producerResetBatch, RESET_PRODUCER_ID } from './producer-reset.ts';
 export { type CopyProgress, cleanOffsetAfterRead, continuesHistory, type PurgeState } from './purge.ts';

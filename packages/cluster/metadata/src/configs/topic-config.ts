@@ -4,6 +4,9 @@ import {
   BATCH_VALIDATION,
   integerValue,
   KEPT_OFFSETS_CONFIG,
+  KEY_INDEX_CONFIG,
+  type KeyIndexKind,
+  keyIndexOf,
   type MirrorState,
   mirrorStateOf,
   RACK_AWARE_SELECTOR,
@@ -32,6 +35,8 @@ export type CompressionType = (typeof COMPRESSION_TYPES)[number];
 export interface TopicConfig {
   /** Whether each record must have a key, and the last record of each key is kept. */
   readonly isCompacted: boolean;
+  /** What reads by key can get. The topic has conditional appends unless it is `none`. */
+  readonly keyIndex: KeyIndexKind;
   /** Share of a compacted log that must be new before it is compacted. */
   readonly cleanableDirtyRatioMin: number;
   /** MAX_SAFE_INTEGER for the maximum: unlimited. */
@@ -121,6 +126,7 @@ function resolveTopicConfig(image: ClusterImage, topic: string): TopicConfig {
   };
   return {
     isCompacted: cleanup.includes('compact'),
+    keyIndex: keyIndexOf(topicConfigValue(image, topic, KEY_INDEX_CONFIG.name)),
     cleanableDirtyRatioMin: Number(topicConfigValue(image, topic, 'min.cleanable.dirty.ratio')),
     compactionLagMsMin: number('min.compaction.lag.ms'),
     compactionLagMsMax: number('max.compaction.lag.ms'),

@@ -186,9 +186,11 @@ export interface ProduceResult {
   readonly jobIds: JobIdCheck | undefined;
   /** With POLICY_VIOLATION: a declared queue is full, and takes the records once its workers have caught up. */
   readonly queueFull: boolean;
+  /** Present if the batch has records with the header `__if.version`, and the broker has judged them. */
+  readonly verdicts: Verdicts | undefined;
 }
 export const ProduceResult: MessageCodec<ProduceResult> = messageCodec<ProduceResult>({
-  empty: () => ({ correlation: 0, errorCode: 0, message: '', baseOffset: 0, logStartOffset: 0, acknowledged: acknowledgedCodec.empty, currentLeader: undefined, recordErrors: [], jobIds: undefined, queueFull: false }),
+  empty: () => ({ correlation: 0, errorCode: 0, message: '', baseOffset: 0, logStartOffset: 0, acknowledged: acknowledgedCodec.empty, currentLeader: undefined, recordErrors: [], jobIds: undefined, queueFull: false, verdicts: undefined }),
   write(w, m) {
     if (m.correlation !== 0) w.uint32(8).uint32(m.correlation);
     if (m.errorCode !== 0) w.uint32(16).int32(m.errorCode);
@@ -200,6 +202,7 @@ export const ProduceResult: MessageCodec<ProduceResult> = messageCodec<ProduceRe
     for (const item of m.recordErrors) writeNested(w, 66, RecordError, item);
     if (m.jobIds !== undefined) writeNested(w, 74, JobIdCheck, m.jobIds);
     if (m.queueFull !== false) w.uint32(80).bool(m.queueFull);
+    if (m.verdicts !== undefined) writeNested(w, 90, Verdicts, m.verdicts);
   },
   read(r, end) {
     let correlation: number = 0;
@@ -212,6 +215,7 @@ export const ProduceResult: MessageCodec<ProduceResult> = messageCodec<ProduceRe
     const recordErrors: RecordError[] = [];
     let jobIds: JobIdCheck | undefined = undefined;
     let queueFull: boolean = false;
+    let verdicts: Verdicts | undefined = undefined;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -245,11 +249,78 @@ export const ProduceResult: MessageCodec<ProduceResult> = messageCodec<ProduceRe
         case 80:
           queueFull = r.bool();
           break;
+        case 90:
+          verdicts = readNested(r, Verdicts);
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { correlation, errorCode, message, baseOffset, logStartOffset, acknowledged, currentLeader, recordErrors, jobIds, queueFull };
+    return { correlation, errorCode, message, baseOffset, logStartOffset, acknowledged, currentLeader, recordErrors, jobIds, queueFull, verdicts };
+  },
+});
+
+/** What has become of the conditional records of a batch. Those that are not listed were appended, as were all others. */
+export interface Verdicts {
+  /** Indexes of the records that were dropped because their key had another version. Their offsets stay without a record. */
+  readonly conflicts: readonly number[];
+  /** Indexes of the records of a repeated batch whose first verdict the log no longer shows. */
+  readonly unknown: readonly number[];
+  /**
+   * The log may have forgotten the producer. If an earlier attempt of the batch may have been appended, the conflicts
+   * may be with that attempt, and their outcome is unknown.
+   */
+  readonly mayBeRepeated: boolean;
+  /** Of the stored batch. With the offset of a record, it makes its version. */
+  readonly leaderEpoch: number;
+}
+export const Verdicts: MessageCodec<Verdicts> = messageCodec<Verdicts>({
+  empty: () => ({ conflicts: [], unknown: [], mayBeRepeated: false, leaderEpoch: 0 }),
+  write(w, m) {
+    if (m.conflicts.length > 0) {
+      w.uint32(10).fork();
+      for (const item of m.conflicts) w.int32(item);
+      w.ldelim();
+    }
+    if (m.unknown.length > 0) {
+      w.uint32(18).fork();
+      for (const item of m.unknown) w.int32(item);
+      w.ldelim();
+    }
+    if (m.mayBeRepeated !== false) w.uint32(24).bool(m.mayBeRepeated);
+    if (m.leaderEpoch !== 0) w.uint32(32).int32(m.leaderEpoch);
+  },
+  read(r, end) {
+    const conflicts: number[] = [];
+    const unknown: number[] = [];
+    let mayBeRepeated: boolean = false;
+    let leaderEpoch: number = 0;
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 8:
+          conflicts.push(r.int32());
+          break;
+        case 10:
+          for (const until = lengthDelimitedEnd(r); r.pos < until; ) conflicts.push(r.int32());
+          break;
+        case 16:
+          unknown.push(r.int32());
+          break;
+        case 18:
+          for (const until = lengthDelimitedEnd(r); r.pos < until; ) unknown.push(r.int32());
+          break;
+        case 24:
+          mayBeRepeated = r.bool();
+          break;
+        case 32:
+          leaderEpoch = r.int32();
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { conflicts, unknown, mayBeRepeated, leaderEpoch };
   },
 });
 
@@ -8513,6 +8584,268 @@ export const FoundJob: MessageCodec<FoundJob> = messageCodec<FoundJob>({
   },
 });
 
+export interface ReadKeysRequest {
+  /** At most 1,000. */
+  readonly reads: readonly KeyRead[];
+}
+export const ReadKeysRequest: MessageCodec<ReadKeysRequest> = messageCodec<ReadKeysRequest>({
+  empty: () => ({ reads: [] }),
+  write(w, m) {
+    for (const item of m.reads) writeNested(w, 10, KeyRead, item);
+  },
+  read(r, end) {
+    const reads: KeyRead[] = [];
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          reads.push(readNested(r, KeyRead));
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { reads };
+  },
+});
+
+export interface KeyRead {
+  readonly topicId: string;
+  readonly partition: number;
+  /** -1 if the client does not know it. */
+  readonly leaderEpoch: number;
+  /** Without a key, the read asks only for `high_watermark` and `key_index`, and works in any topic. */
+  readonly key: Uint8Array | undefined;
+  /** Asks for the key's records since its last tombstone, and not only for the last one. Needs key.index=history. */
+  readonly isHistory: boolean;
+  /** With `is_history`: only the records after the one with this version. Empty: all. */
+  readonly afterVersion: string;
+}
+export const KeyRead: MessageCodec<KeyRead> = messageCodec<KeyRead>({
+  empty: () => ({ topicId: '', partition: 0, leaderEpoch: 0, key: undefined, isHistory: false, afterVersion: '' }),
+  write(w, m) {
+    if (m.topicId !== '') w.uint32(10).string(m.topicId);
+    if (m.partition !== 0) w.uint32(16).int32(m.partition);
+    if (m.leaderEpoch !== 0) w.uint32(24).int32(m.leaderEpoch);
+    if (m.key !== undefined) w.uint32(34).bytes(m.key);
+    if (m.isHistory !== false) w.uint32(40).bool(m.isHistory);
+    if (m.afterVersion !== '') w.uint32(50).string(m.afterVersion);
+  },
+  read(r, end) {
+    let topicId: string = '';
+    let partition: number = 0;
+    let leaderEpoch: number = 0;
+    let key: Uint8Array | undefined = undefined;
+    let isHistory: boolean = false;
+    let afterVersion: string = '';
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          topicId = r.string();
+          break;
+        case 16:
+          partition = r.int32();
+          break;
+        case 24:
+          leaderEpoch = r.int32();
+          break;
+        case 34:
+          key = r.ownBytes();
+          break;
+        case 40:
+          isHistory = r.bool();
+          break;
+        case 50:
+          afterVersion = r.string();
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { topicId, partition, leaderEpoch, key, isHistory, afterVersion };
+  },
+});
+
+export interface ReadKeysResponse {
+  /** In the order of the reads. */
+  readonly results: readonly KeyReadResult[];
+}
+export const ReadKeysResponse: MessageCodec<ReadKeysResponse> = messageCodec<ReadKeysResponse>({
+  empty: () => ({ results: [] }),
+  write(w, m) {
+    for (const item of m.results) writeNested(w, 10, KeyReadResult, item);
+  },
+  read(r, end) {
+    const results: KeyReadResult[] = [];
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          results.push(readNested(r, KeyReadResult));
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { results };
+  },
+});
+
+export interface KeyReadResult {
+  /** After REQUEST_TIMED_OUT, OFFSET_NOT_AVAILABLE and NOT_ENOUGH_REPLICAS, the client asks again. */
+  readonly errorCode: number;
+  readonly message: string;
+  readonly currentLeader: CurrentLeader | undefined;
+  /** Oldest first, and never a tombstone. Empty if the key is new or deleted. */
+  readonly records: readonly KeyRecord[];
+  /**
+   * The response had no room for all records. The client asks again, after the version of the last one that it has. The
+   * first read of a request always gets a record.
+   */
+  readonly hasMore: boolean;
+  /** `after_version` is not in the key's history: a tombstone has erased it, or the log has lost it. */
+  readonly isUnknownVersion: boolean;
+  /** All writes that were acknowledged before the call lie below this offset. */
+  readonly highWatermark: number;
+  /** The topic's config: none, last or history. */
+  readonly keyIndex: string;
+}
+export const KeyReadResult: MessageCodec<KeyReadResult> = messageCodec<KeyReadResult>({
+  empty: () => ({ errorCode: 0, message: '', currentLeader: undefined, records: [], hasMore: false, isUnknownVersion: false, highWatermark: 0, keyIndex: '' }),
+  write(w, m) {
+    if (m.errorCode !== 0) w.uint32(8).int32(m.errorCode);
+    if (m.message !== '') w.uint32(18).string(m.message);
+    if (m.currentLeader !== undefined) writeNested(w, 26, CurrentLeader, m.currentLeader);
+    for (const item of m.records) writeNested(w, 34, KeyRecord, item);
+    if (m.hasMore !== false) w.uint32(40).bool(m.hasMore);
+    if (m.isUnknownVersion !== false) w.uint32(48).bool(m.isUnknownVersion);
+    if (m.highWatermark !== 0) int64Write(w.uint32(56), m.highWatermark);
+    if (m.keyIndex !== '') w.uint32(66).string(m.keyIndex);
+  },
+  read(r, end) {
+    let errorCode: number = 0;
+    let message: string = '';
+    let currentLeader: CurrentLeader | undefined = undefined;
+    const records: KeyRecord[] = [];
+    let hasMore: boolean = false;
+    let isUnknownVersion: boolean = false;
+    let highWatermark: number = 0;
+    let keyIndex: string = '';
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 8:
+          errorCode = r.int32();
+          break;
+        case 18:
+          message = r.string();
+          break;
+        case 26:
+          currentLeader = readNested(r, CurrentLeader);
+          break;
+        case 34:
+          records.push(readNested(r, KeyRecord));
+          break;
+        case 40:
+          hasMore = r.bool();
+          break;
+        case 48:
+          isUnknownVersion = r.bool();
+          break;
+        case 56:
+          highWatermark = int64Read(r);
+          break;
+        case 66:
+          keyIndex = r.string();
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { errorCode, message, currentLeader, records, hasMore, isUnknownVersion, highWatermark, keyIndex };
+  },
+});
+
+export interface KeyRecord {
+  readonly offset: number;
+  /** With the offset, it makes the record's version. */
+  readonly leaderEpoch: number;
+  readonly timestampMs: number;
+  readonly value: Uint8Array;
+  readonly headers: readonly KeyRecordHeader[];
+}
+export const KeyRecord: MessageCodec<KeyRecord> = messageCodec<KeyRecord>({
+  empty: () => ({ offset: 0, leaderEpoch: 0, timestampMs: 0, value: NO_BYTES, headers: [] }),
+  write(w, m) {
+    if (m.offset !== 0) int64Write(w.uint32(8), m.offset);
+    if (m.leaderEpoch !== 0) w.uint32(16).int32(m.leaderEpoch);
+    if (m.timestampMs !== 0) int64Write(w.uint32(24), m.timestampMs);
+    if (m.value.length > 0) w.uint32(34).bytes(m.value);
+    for (const item of m.headers) writeNested(w, 42, KeyRecordHeader, item);
+  },
+  read(r, end) {
+    let offset: number = 0;
+    let leaderEpoch: number = 0;
+    let timestampMs: number = 0;
+    let value: Uint8Array = NO_BYTES;
+    const headers: KeyRecordHeader[] = [];
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 8:
+          offset = int64Read(r);
+          break;
+        case 16:
+          leaderEpoch = r.int32();
+          break;
+        case 24:
+          timestampMs = int64Read(r);
+          break;
+        case 34:
+          value = r.ownBytes();
+          break;
+        case 42:
+          headers.push(readNested(r, KeyRecordHeader));
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { offset, leaderEpoch, timestampMs, value, headers };
+  },
+});
+
+export interface KeyRecordHeader {
+  readonly name: string;
+  readonly value: Uint8Array | undefined;
+}
+export const KeyRecordHeader: MessageCodec<KeyRecordHeader> = messageCodec<KeyRecordHeader>({
+  empty: () => ({ name: '', value: undefined }),
+  write(w, m) {
+    if (m.name !== '') w.uint32(10).string(m.name);
+    if (m.value !== undefined) w.uint32(18).bytes(m.value);
+  },
+  read(r, end) {
+    let name: string = '';
+    let value: Uint8Array | undefined = undefined;
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          name = r.string();
+          break;
+        case 18:
+          value = r.ownBytes();
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { name, value };
+  },
+});
+
 export interface DescribeTakeoversRequest {
   /** Asks for the failover points of the topics that were taken over from this cluster; empty for none. */
   readonly pointsFromClusterId: string;
@@ -11899,6 +12232,13 @@ export const BackupApiService: {
   undeleteTopic: { kind: 'unary', path: '/moldau.api.v1.BackupApi/UndeleteTopic', request: UndeleteTopicRequest, response: MadeTopicResponse },
   listDeletedTopics: { kind: 'unary', path: '/moldau.api.v1.BackupApi/ListDeletedTopics', request: ListDeletedTopicsRequest, response: ListDeletedTopicsResponse },
   purgeDeletedTopic: { kind: 'unary', path: '/moldau.api.v1.BackupApi/PurgeDeletedTopic', request: PurgeDeletedTopicRequest, response: PurgeDeletedTopicResponse },
+};
+
+export const KeyApiService: {
+  /** Sent to the leaders of the partitions. Each read sees all writes that were acknowledged before the call. */
+  readonly readKeys: UnaryMethod<ReadKeysRequest, ReadKeysResponse>;
+} = {
+  readKeys: { kind: 'unary', path: '/moldau.api.v1.KeyApi/ReadKeys', request: ReadKeysRequest, response: ReadKeysResponse },
 };
 
 export const MirrorApiService: {

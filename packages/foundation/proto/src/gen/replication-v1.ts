@@ -388,15 +388,18 @@ export interface Progress {
    * leader's start, and the leader may redirect consumers to this follower (KIP-392).
    */
   readonly logStart: number;
+  /** The last `round` that the follower has got in this subscription. */
+  readonly round: number;
 }
 export const Progress: MessageCodec<Progress> = messageCodec<Progress>({
-  empty: () => ({ subscription: 0, leaderEpoch: 0, countedEnd: 0, creditBytes: 0, logStart: 0 }),
+  empty: () => ({ subscription: 0, leaderEpoch: 0, countedEnd: 0, creditBytes: 0, logStart: 0, round: 0 }),
   write(w, m) {
     if (m.subscription !== 0) w.uint32(8).uint32(m.subscription);
     if (m.leaderEpoch !== 0) w.uint32(16).int32(m.leaderEpoch);
     if (m.countedEnd !== 0) int64Write(w.uint32(24), m.countedEnd);
     if (m.creditBytes !== 0) w.uint32(32).uint32(m.creditBytes);
     if (m.logStart !== 0) int64Write(w.uint32(40), m.logStart);
+    if (m.round !== 0) int64Write(w.uint32(48), m.round);
   },
   read(r, end) {
     let subscription: number = 0;
@@ -404,6 +407,7 @@ export const Progress: MessageCodec<Progress> = messageCodec<Progress>({
     let countedEnd: number = 0;
     let creditBytes: number = 0;
     let logStart: number = 0;
+    let round: number = 0;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -422,11 +426,14 @@ export const Progress: MessageCodec<Progress> = messageCodec<Progress>({
         case 40:
           logStart = int64Read(r);
           break;
+        case 48:
+          round = int64Read(r);
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { subscription, leaderEpoch, countedEnd, creditBytes, logStart };
+    return { subscription, leaderEpoch, countedEnd, creditBytes, logStart, round };
   },
 });
 
@@ -780,9 +787,11 @@ export interface Push {
   /** Bounds of the time since the records were first appended, from which retention counts. Leaders of 0.3.0 leave them out. */
   readonly ageMsMin: number;
   readonly ageMsMax: number;
+  /** Rises when reads wait to learn that this broker still leads. The follower reports it at once. 0 below level 19. */
+  readonly round: number;
 }
 export const Push: MessageCodec<Push> = messageCodec<Push>({
-  empty: () => ({ subscription: 0, leaderEpoch: 0, highWatermark: 0, logStart: 0, records: NO_BYTES, handOver: false, cleanableEnd: undefined, keepFrom: undefined, lineage: undefined, ageMsMin: 0, ageMsMax: 0 }),
+  empty: () => ({ subscription: 0, leaderEpoch: 0, highWatermark: 0, logStart: 0, records: NO_BYTES, handOver: false, cleanableEnd: undefined, keepFrom: undefined, lineage: undefined, ageMsMin: 0, ageMsMax: 0, round: 0 }),
   write(w, m) {
     if (m.subscription !== 0) w.uint32(8).uint32(m.subscription);
     if (m.leaderEpoch !== 0) w.uint32(16).int32(m.leaderEpoch);
@@ -795,6 +804,7 @@ export const Push: MessageCodec<Push> = messageCodec<Push>({
     if (m.lineage !== undefined) writeNested(w, 74, LeaderLineage, m.lineage);
     if (m.ageMsMin !== 0) int64Write(w.uint32(80), m.ageMsMin);
     if (m.ageMsMax !== 0) int64Write(w.uint32(88), m.ageMsMax);
+    if (m.round !== 0) int64Write(w.uint32(96), m.round);
   },
   read(r, end) {
     let subscription: number = 0;
@@ -808,6 +818,7 @@ export const Push: MessageCodec<Push> = messageCodec<Push>({
     let lineage: LeaderLineage | undefined = undefined;
     let ageMsMin: number = 0;
     let ageMsMax: number = 0;
+    let round: number = 0;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -844,11 +855,14 @@ export const Push: MessageCodec<Push> = messageCodec<Push>({
         case 88:
           ageMsMax = int64Read(r);
           break;
+        case 96:
+          round = int64Read(r);
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { subscription, leaderEpoch, highWatermark, logStart, records, handOver, cleanableEnd, keepFrom, lineage, ageMsMin, ageMsMax };
+    return { subscription, leaderEpoch, highWatermark, logStart, records, handOver, cleanableEnd, keepFrom, lineage, ageMsMin, ageMsMax, round };
   },
 });
 

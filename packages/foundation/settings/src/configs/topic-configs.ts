@@ -1,6 +1,7 @@
 import { HOUR_MS } from '@moldau/base';
 import { BACKUP_ORDER_CONFIG, UNDELETE_CONFIG } from './backup-configs.ts';
 import { type ConfigDefinition, INT64_MAX, int, long } from './config-definition.ts';
+import { KEY_INDEX_CONFIG } from './key-configs.ts';
 import { PREFERRED_ZONES_CONFIG } from './leader-zone-configs.ts';
 import {
   CLOSED_GROUP_CONFIGS,
@@ -319,6 +320,7 @@ const WITHOUT_EFFECT: readonly ConfigDefinition[] = [
 export const TOPIC_CONFIGS: readonly ConfigDefinition[] = [
   ...RETENTION,
   ...COMPACTION,
+  KEY_INDEX_CONFIG,
   ...SAFETY,
   ...RECORDS,
   ...VALIDATION_CONFIGS,

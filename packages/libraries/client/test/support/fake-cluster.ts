@@ -502,6 +502,7 @@ export class FakeCluster {
         logStartOffset: 0,
         acknowledged: 'flushed',
         jobIds: undefined,
+        verdicts: undefined,
         queueFull: false,
         currentLeader,
         recordErrors,

@@ -161,7 +161,7 @@ export class FollowerStream implements TurnTask {
     replica.reportedEnd = Math.max(replica.reportedEnd, countedEnd);
     replica.reportedStart = logStart;
     const { number: subscription, leaderEpoch } = replica;
-    return { subscription, leaderEpoch, countedEnd: replica.reportedEnd, creditBytes, logStart };
+    return { subscription, leaderEpoch, countedEnd: replica.reportedEnd, creditBytes, logStart, round: 0 };
   }
 
   /** Returns the credit that the rate allows now. The rest is checked again later. */

@@ -450,6 +450,7 @@ export class LeaderStream implements RpcStreamEvents<FollowerMessage>, Subscript
       lineage,
       ageMsMin: ages?.ageMsMin ?? 0,
       ageMsMax: ages?.ageMsMax ?? 0,
+      round: 0,
     };
   }
 

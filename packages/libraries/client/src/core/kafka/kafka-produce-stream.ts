@@ -196,6 +196,7 @@ export class KafkaProduceStream implements RpcStream<BoundedProduceRequest> {
           logStartOffset: each.logStartOffset,
           acknowledged: 'unspecified',
           jobIds: undefined,
+          verdicts: undefined,
           queueFull: false,
           currentLeader: this.#facts.leaderOf(each.currentLeader, nodeEndpoints),
           recordErrors: each.recordErrors.map(({ batchIndex, batchIndexErrorMessage }) => ({
@@ -239,6 +240,7 @@ export class KafkaProduceStream implements RpcStream<BoundedProduceRequest> {
       currentLeader: undefined,
       recordErrors: [],
       jobIds: undefined,
+      verdicts: undefined,
       queueFull: false,
     };
     const results = items.map(({ correlation }) => ({ ...result, correlation, acknowledged: 'unspecified' as const }));

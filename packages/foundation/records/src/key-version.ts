@@ -1,0 +1,28 @@
+// The version of a key names its last record: `OFFSET@EPOCH`. An offset alone can recur after a log has lost records,
+// while leader epochs only rise, also across a failover or a restore.
+import type { LeaderEpoch, Offset } from '@moldau/base';
+
+/** The header of a record that is appended only if its key has this version. The leader removes it. Its value is UTF-8. */
+export const IF_VERSION = '__if.version';
+/** The version of a key that is new or deleted. */
+export const NO_VERSION = 'none';
+/** As the value of {@link IF_VERSION}: the record stands or falls with the one before it in its batch, which has its key. */
+export const VERSION_OF_PREVIOUS = 'previous';
+
+export interface KeyVersion {
+  readonly offset: Offset;
+  /** -1 from a Kafka client that does not know it. */
+  readonly leaderEpoch: LeaderEpoch;
+}
+
+export function versionText({ offset, leaderEpoch }: KeyVersion): string {
+  return `${offset}@${leaderEpoch}`;
+}
+
+/** Reads `OFFSET@EPOCH` or `OFFSET`. Returns undefined for any other text. */
+export function parseVersion(text: string): KeyVersion | undefined {
+  const [, offset, leaderEpoch = -1] = /^(\d{1,16})(?:@(\d{1,10}))?$/.exec(text) ?? [];
+  return Number.isSafeInteger(Number(offset))
+    ? { offset: Number(offset), leaderEpoch: Number(leaderEpoch) }
+    : undefined;
+}

@@ -1,0 +1,19 @@
+import type { ConfigDefinition } from './config-definition.ts';
+
+const KEY_INDEXES = ['none', 'last', 'history'] as const;
+
+/** See the config `key.index`. */
+export type KeyIndexKind = (typeof KEY_INDEXES)[number];
+
+export const KEY_INDEX_CONFIG: ConfigDefinition = {
+  name: 'key.index',
+  defaultName: 'key.index',
+  type: { kind: 'choice', values: KEY_INDEXES },
+  defaultValue: 'none',
+  scopes: ['topic'],
+  doc: 'Enables reads by key and conditional appends. "last" keeps the last record of each key, and "history" all records of a key until a tombstone erases them. Nothing expires. It is set when the topic is created.',
+};
+
+export function keyIndexOf(value: string): KeyIndexKind {
+  return KEY_INDEXES.find((kind) => kind === value) ?? 'none';
+}
