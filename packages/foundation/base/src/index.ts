@@ -123,6 +123,7 @@ export {
   utcText,
 } from './time-text.ts';
 export { TokenBucket } from './token-bucket.ts';
+export { type TopicCompaction, topicCompaction } from './topic-compaction.ts';
 export { topicNameProblem } from './topic-name.ts';
 export { findUnknownOption, type KnownOptions, type OptionName, warnOfUnknownOptions } from './unknown-options.ts';
 export { isUuid, randomUuid, uuidFromBytes, uuidToBytes } from './uuid.ts';

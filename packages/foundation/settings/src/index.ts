@@ -16,7 +16,7 @@ export { type ConfigDefinition, type ConfigScope, type ConfigType, isSecret } fr
 export { configDefinition, configProblem, integerValue, isManagedConfig, keptValue } from './configs/config-value.ts';
 export { GROUP_CONFIGS, NORMAL_WAIT_MS } from './configs/group-configs.ts';
 export { idleTopicConfigs } from './configs/idle-topic-configs.ts';
-export { KEY_INDEX_CONFIG, type KeyIndexKind, keyIndexOf } from './configs/key-configs.ts';
+export { KEY_INDEX_CONFIG, type KeyIndexKind, keyIndexConfigs, keyIndexOf } from './configs/key-configs.ts';
 export { DRAINED_ZONES, PREFERRED_ZONES } from './configs/leader-zone-configs.ts';
 export {
   CLOSED_GROUP_CONFIGS,

@@ -39,6 +39,7 @@ import {
   rejection,
 } from './decision.ts';
 import { addedRiskProblem } from './internal-configs.ts';
+import { changedKeyIndexProblem, keptForKeyIndex } from './key-indexes.ts';
 import { keptByConfigs, openingProblem } from './mirror-fences.ts';
 import { keptForQueues, listingProblem, queueChanges } from './queue-configs.ts';
 import { changedQueueProblem, GROUP_ID_LENGTH_MAX } from './queues.ts';
@@ -72,7 +73,8 @@ export function alterConfigs(
     const problem =
       changes instanceof RequestError
         ? changes
-        : (durabilityProblem(changed, after, changes) ??
+        : ((type === 'topic' ? changedKeyIndexProblem({ before: changed, after }, name) : undefined) ??
+          durabilityProblem(changed, after, changes) ??
           zonesProblem(changed, after, changes) ??
           changedQueueProblem({ before: changed, after }, changes) ??
           (type === 'topic' && !isOfMirror
@@ -153,7 +155,7 @@ function plainChanges(image: ClusterImage, { resource, changes, replace }: Alter
   const named = new Map(plain.map((change) => [change.name, change]));
   if (!replace) return [...named.values()];
   const own = [...(image.configs.get(configResourceKey(resource))?.values.keys() ?? [])];
-  const kept = keptForQueues(image, resource, own);
+  const kept = [...keptForQueues(image, resource, own), ...keptForKeyIndex(image, resource)];
   const others = own.filter(
     (name) => !named.has(name) && !kept.includes(name) && configDefinition(resource.type, name)?.isManaged !== true,
   );

@@ -1,4 +1,5 @@
 /** The configs that follow from the declarations of queues, and the rules that keep other requests from undoing them. */
+
 import { letterBytesMax, letterTopicsOf, RequestError } from '@moldau/base';
 import {
   type ClusterImage,
@@ -11,7 +12,9 @@ import {
   topicConfigValue,
   topicsOfQueue,
 } from '@moldau/metadata';
-import { ConfigChange, type QueueRecord, QueueRules } from '@moldau/proto';
+import { type ConfigChange, type QueueRecord, QueueRules } from '@moldau/proto';
+import { keyIndexProblem } from './key-indexes.ts';
+import { isSameConfig, isUnmet, type Requirement, requirements } from './required-configs.ts';
 
 /** The configs of a queue's topic or group that only a request which names them changes. */
 const OF_QUEUES = /^(queue|share|errors\.deadletterqueue)\./;
@@ -24,12 +27,6 @@ const TAKES_LETTERS = 'errors.deadletterqueue.group.enable';
 interface StoredQueue {
   readonly topic: string;
   readonly record: QueueRecord;
-}
-
-/** The value that a declaration needs a config to have. */
-interface Requirement extends ConfigChange {
-  /** Whether a higher number is right too. */
-  readonly isMinimum: boolean;
 }
 
 /** Returns the configs that a declaration in the image needs. */
@@ -75,29 +72,12 @@ function letterConfigs(image: ClusterImage, { topic, record }: StoredQueue, dead
   });
 }
 
-function requirements(
-  resourceType: 'group' | 'topic',
-  resourceName: string,
-  values: Readonly<Record<string, string | number | { readonly min: number } | undefined>>,
-): Requirement[] {
-  return Object.entries(values).flatMap(([name, given]) => {
-    if (given === undefined) return [];
-    const isMinimum = typeof given === 'object';
-    const value = String(isMinimum ? given.min : given);
-    return { ...ConfigChange.create({ resourceType, resourceName, name, value }), isMinimum };
-  });
-}
-
 /** Returns the changes after which the configs agree with a declaration. */
 export function missingConfigs(image: ClusterImage, queue: StoredQueue): Requirement[] {
   return requiredConfigs(image, queue).filter((each) => {
     const inForce = each.resourceType === 'group' ? groupConfigValue : topicConfigValue;
     return isUnmet(each, inForce(image, each.resourceName, each.name));
   });
-}
-
-function isUnmet({ value, isMinimum }: Requirement, actual: string): boolean {
-  return isMinimum ? Number(actual) < Number(value) : actual !== value;
 }
 
 /**
@@ -111,10 +91,13 @@ export function newLetterConfigs(
   own: readonly Readonly<Record<'name' | 'value', string>>[],
 ): Record<'name' | 'value', string>[] {
   const added = new Map<string, string>();
+  const ownValue = (config: string): string | undefined => own.find(({ name }) => name === config)?.value;
   for (const queue of queuesUsing(image, { type: 'topic', name: topic }))
     for (const required of letterConfigs(image, queue, topic)) {
       const { name, value = '', isMinimum } = required;
-      const given = own.find((each) => each.name === name)?.value;
+      const ofKeys = keyIndexProblem(topic, (config) => (config === name ? value : ownValue(config)));
+      if (ofKeys !== undefined) throw ofKeys;
+      const given = ownValue(name);
       if (!isUnmet(required, added.get(name) ?? given ?? topicConfigValue(image, topic, name))) continue;
       if (given !== undefined && !isMinimum) {
         const message = `Queue ${queue.record.name} needs ${name}=${value} for its failed jobs in ${topic}. Leave that config out.`;
@@ -195,12 +178,6 @@ export function listingProblem(
 export function declaredElsewhere({ name, topic }: Readonly<Record<'name' | 'topic', string>>): RequestError {
   const message = `Queue ${name} belongs to topic ${topic}. Leave queue.groups out of a copy of that topic, and give another queue another name. To move the queue, first run moldau queue delete ${name}.`;
   return new RequestError('POLICY_VIOLATION', message);
-}
-
-type ConfigName = Pick<ConfigChange, 'resourceType' | 'resourceName' | 'name'>;
-
-export function isSameConfig(left: ConfigName, right: ConfigName): boolean {
-  return (['resourceType', 'resourceName', 'name'] as const).every((field) => left[field] === right[field]);
 }
 
 /** Returns the queues that depend on the configs of a resource, but not the copies of a mirror. */

@@ -1,4 +1,5 @@
 /** Stores and ends the declarations of queues (docs/design/queues.md#declarations). */
+
 import { QUEUE_RULE_RANGES, RequestError, topicNameProblem } from '@moldau/base';
 import {
   type ClusterImage,
@@ -29,8 +30,10 @@ import {
 } from '@moldau/proto';
 import { configRecords, withRecords } from './configs.ts';
 import type { Decision } from './decision.ts';
-import { declaredElsewhere, isSameConfig, LIMITS, missingConfigs, requiredConfigs } from './queue-configs.ts';
+import { keyIndexProblem } from './key-indexes.ts';
+import { declaredElsewhere, LIMITS, missingConfigs, requiredConfigs } from './queue-configs.ts';
 import { GROUP_ID_LENGTH_MAX, queueProblem } from './queues.ts';
+import { isSameConfig } from './required-configs.ts';
 
 /** How many earlier versions of a program are recognized. */
 const FORMER_RULES_MAX = 16;
@@ -53,7 +56,8 @@ export function storeQueue(image: ClusterImage, request: StoreQueueRequest): Dec
   if (copy === undefined) checkRights(image, { topic: topic.name, record, changes }, request.alterableTopics);
   records.push(...configRecords(changes));
   const after = withRecords(image, records);
-  const problem = queueProblem(topic.name, (config) => topicConfigValue(after, topic.name, config));
+  const inForce = (config: string): string => topicConfigValue(after, topic.name, config);
+  const problem = keyIndexProblem(topic.name, inForce) ?? queueProblem(topic.name, inForce);
   if (problem !== undefined) throw problem;
   const created = declaredQueue(image, topic.name, name) === undefined;
   return { records: validateOnly ? [] : records, respond: (metadataOffset) => ({ metadataOffset, record, created }) };

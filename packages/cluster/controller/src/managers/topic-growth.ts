@@ -8,10 +8,14 @@ import { type ClusterImage, topicConfig } from '@moldau/metadata';
  * @throws RequestError
  */
 export function checkKeysMayMove(image: ClusterImage, topic: string): void {
-  const { queueGroups, isCompacted, mirrorState } = topicConfig(image, topic);
+  const { queueGroups, isCompacted, keyIndex, mirrorState } = topicConfig(image, topic);
   if (mirrorState === 'mirroring') return;
   if (queueGroups.length > 0) {
     const message = `Topic ${topic} has declared queues. With more partitions, the keys and ids of their jobs would move. Declare a new queue; or let all jobs finish, and run moldau queue delete first.`;
+    throw new RequestError('INVALID_PARTITIONS', message);
+  }
+  if (keyIndex !== 'none') {
+    const message = `Topic ${topic} has key.index=${keyIndex}. With more partitions its keys would move, and reads would miss their records. Copy its records to a new topic.`;
     throw new RequestError('INVALID_PARTITIONS', message);
   }
   if (isCompacted) {

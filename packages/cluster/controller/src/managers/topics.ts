@@ -67,6 +67,7 @@ import { configProblem, integerValue, keptValue, PREFERRED_ZONES, TIERING } from
 import { isTieredForBackups } from './backup-switch.ts';
 import { attempt, type Decision, type DecisionContext, OK, rejection } from './decision.ts';
 import { safeInternalConfigs } from './internal-configs.ts';
+import { newKeyIndexConfigs } from './key-indexes.ts';
 import { newTopicProblem } from './mirror-fences.ts';
 import { listingProblem, newLetterConfigs } from './queue-configs.ts';
 import { queueProblem } from './queues.ts';
@@ -225,6 +226,7 @@ function planTopic(
       mirrorConfigProblem({ name: topic.name, state: 'none' }, { name, value });
     if (problem !== undefined) throw new RequestError('INVALID_CONFIG', problem);
   }
+  values.push(...newKeyIndexConfigs(image, topic.name, values));
   const inForce = (config: string): string =>
     values.find(({ name }) => name === config)?.value ?? topicConfigValue(image, topic.name, config);
   const ofFence = inForce('mirror.state') === 'none' ? newTopicProblem(image, topic.name) : undefined;

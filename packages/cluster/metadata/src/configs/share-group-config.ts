@@ -1,5 +1,5 @@
 import { present, topicNameProblem } from '@moldau/base';
-import { integerValue } from '@moldau/settings';
+import { integerValue, KEY_INDEX_CONFIG } from '@moldau/settings';
 import { type ClusterImage, configResourceKey } from '../image/cluster-image.ts';
 import { clusterConfigValue, groupConfigValue, topicConfigValue } from './resolve.ts';
 
@@ -99,6 +99,8 @@ export function deadLetterTopicProblem(image: ClusterImage, topic: string, exist
   if (!topic.startsWith(prefix)) {
     return `its name does not begin with "${prefix}" (errors.deadletterqueue.topic.name.prefix)`;
   }
+  if (topicConfigValue(image, topic, KEY_INDEX_CONFIG.name) !== 'none')
+    return 'it has key.index, and dead letters would change its keys';
   if (!exists || topicConfigValue(image, topic, 'errors.deadletterqueue.group.enable') === 'true') return undefined;
   return 'it does not have errors.deadletterqueue.group.enable=true';
 }

@@ -1,4 +1,4 @@
-import { assert, getOrCreate, listValue, type NodeId, type SchemaRules } from '@moldau/base';
+import { assert, getOrCreate, listValue, type NodeId, type SchemaRules, topicCompaction } from '@moldau/base';
 import type { QueueRecord } from '@moldau/proto';
 import {
   BATCH_VALIDATION,
@@ -33,7 +33,7 @@ export type CompressionType = (typeof COMPRESSION_TYPES)[number];
 
 /** Configs of a topic in force, typed. */
 export interface TopicConfig {
-  /** Whether each record must have a key, and the last record of each key is kept. */
+  /** Whether each record must have a key, and compaction removes records. In a `history` only a tombstone supersedes. */
   readonly isCompacted: boolean;
   /** What reads by key can get. The topic has conditional appends unless it is `none`. */
   readonly keyIndex: KeyIndexKind;
@@ -124,8 +124,9 @@ function resolveTopicConfig(image: ClusterImage, topic: string): TopicConfig {
     const [local, total] = [localSetting(name), limit(name)];
     return isTiered && local >= 0 && (total < 0 || local < total) ? local : total;
   };
+  const isCompacted = topicCompaction((name) => topicConfigValue(image, topic, name)) !== 'none';
   return {
-    isCompacted: cleanup.includes('compact'),
+    isCompacted,
     keyIndex: keyIndexOf(topicConfigValue(image, topic, KEY_INDEX_CONFIG.name)),
     cleanableDirtyRatioMin: Number(topicConfigValue(image, topic, 'min.cleanable.dirty.ratio')),
     compactionLagMsMin: number('min.compaction.lag.ms'),
@@ -138,7 +139,7 @@ function resolveTopicConfig(image: ClusterImage, topic: string): TopicConfig {
     retentionBytes: limit('retention.bytes'),
     isTiered,
     isCopyDisabled: topicConfigValue(image, topic, 'remote.log.copy.disable') === 'true',
-    isResident: cleanup.includes('compact') && localSetting('retention.ms') < 0 && localSetting('retention.bytes') < 0,
+    isResident: isCompacted && localSetting('retention.ms') < 0 && localSetting('retention.bytes') < 0,
     localRetentionMs: localLimit('retention.ms'),
     localRetentionBytes: localLimit('retention.bytes'),
     segmentBytes: number('segment.bytes'),

@@ -1,4 +1,4 @@
-import { listValue } from '@moldau/base';
+import { topicCompaction } from '@moldau/base';
 import { BACKUP, BACKUP_ORDER_CONFIG, UNDELETE_CONFIG } from './backup-configs.ts';
 import { integerValue, keptValue } from './config-value.ts';
 import { TIERING, TIERING_CONFIGS } from './tiering-configs.ts';
@@ -34,10 +34,7 @@ export function idleTopicConfigs(
   const limitsAge =
     integerValue(keptValue('topic', BEFORE_MS, configOf(BEFORE_MS) ?? 'Infinity')) < Number.MAX_SAFE_INTEGER &&
     !has('message.timestamp.type', 'LogAppendTime');
-  const cause =
-    active ||
-    (listValue(configOf('cleanup.policy') ?? '').includes('compact') && 'compaction') ||
-    (limitsAge && BEFORE_MS);
+  const cause = active || (topicCompaction(configOf) !== 'none' && 'compaction') || (limitsAge && BEFORE_MS);
   if (has(BATCH_VALIDATION, 'false') && cause)
     idle.push(`${BATCH_VALIDATION}=false has no effect: ${cause} needs the check of each record`);
   if (has(TIERING, 'true')) return idle;

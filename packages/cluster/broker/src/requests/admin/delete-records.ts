@@ -1,5 +1,5 @@
 import { type ErrorCode, enforce, listValue, type Offset, RequestError } from '@moldau/base';
-import { isInternalTopic, topicConfigValue } from '@moldau/metadata';
+import { isInternalTopic, topicConfig, topicConfigValue } from '@moldau/metadata';
 import type { DeleteRecordsItem } from '@moldau/proto';
 import type { Access } from '../../access/authorization/access.ts';
 import { aheadOfDeposed, type LedPartition, ledPartition, replicationWaitMs } from '../leadership.ts';
@@ -70,6 +70,12 @@ function checkPolicy({ image }: RequestContext, topic: string): void {
     throw new RequestError(
       'INVALID_TOPIC_EXCEPTION',
       `${topic} holds internal state of the brokers, which delete its records themselves`,
+    );
+  const { keyIndex } = topicConfig(image(), topic);
+  if (keyIndex !== 'none')
+    throw new RequestError(
+      'POLICY_VIOLATION',
+      `topic ${topic} has key.index=${keyIndex}, so its records are deleted only by key; append a tombstone for each key`,
     );
   if (listValue(topicConfigValue(image(), topic, 'cleanup.policy')).includes('delete')) return;
   const message = `topic ${topic} is only compacted: records are removed when newer ones have the same key; or set cleanup.policy=compact,delete`;
