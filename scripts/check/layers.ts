@@ -333,7 +333,9 @@ export const FOLDERS: Readonly<Record<string, Readonly<Record<string, readonly s
     'partitions/directories': [],
   },
   client: {
-    '.': [...BELOW_JOBS, 'jobs/**'],
+    '.': [...BELOW_JOBS, 'jobs/**', 'keys/**'],
+
+    keys: ['core/**'],
 
     'jobs/outbox': [...BELOW_JOBS, 'jobs/queue', 'jobs/sending'],
     'jobs/queue': [...BELOW_JOBS, 'jobs/worker', 'jobs/schedules', 'jobs/sending'],

@@ -78,6 +78,9 @@ import { DelaySupport } from './jobs/sending/delay-support.ts';
 import { JobHook, type JobHookParts } from './jobs/sending/job-hook.ts';
 import { Worker } from './jobs/worker/worker.ts';
 import type { Job, RunningJob, TypedWorkerOptions, WorkerOptions, WorkerPeers } from './jobs/worker/worker-options.ts';
+import { KeyAccess } from './keys/key-access.ts';
+import { type KeyCodecs, keyedTopic } from './keys/keyed-topic.ts';
+import { Keys } from './keys/keys.ts';
 import { Shutdown } from './shutdown.ts';
 
 export interface ClientOptions extends Pick<ClientSecurity, 'sasl'>, StandbyOptions {
@@ -157,6 +160,7 @@ export class Client {
   readonly #hookParts: JobHookParts;
   readonly #admin: Admin;
   readonly #registrations: Registrations | undefined;
+  readonly #keyAccess: KeyAccess;
   readonly #heldRecords: WorkerPeers = new Set();
   readonly #signal: AbortSignalLike | undefined;
   readonly #isKafka: boolean;
@@ -240,6 +244,12 @@ export class Client {
     registerParts(this, this.#source);
     this.#admin = new Admin(this.#source);
     this.#registrations = ports.registry && new Registrations(ports.registry, ports.logger);
+    this.#keyAccess = new KeyAccess({
+      ...this.#source,
+      registrations: this.#registrations,
+      pools: this.#pools,
+      busyProducers: this.#producers,
+    });
     this.#signal = options.signal;
     this.#signal?.addEventListener('abort', this.#onAbort, { once: true });
   }
@@ -292,6 +302,20 @@ export class Client {
       openLetterTopic: (name) => LetterTopic.open(this, { name }),
     });
     return consumer;
+  }
+
+  /**
+   * Returns the reads by key and the conditional appends of a topic with `keyIndex`. The object is cheap and needs no
+   * closing. Keys and values have the types of a declared topic, or those of the codecs; without a codec, bytes.
+   *
+   * @throws MoldauError INVALID_ARGUMENT, UNSUPPORTED_VERSION with `kafka://` addresses, CLOSED
+   */
+  keys<K = Uint8Array, V = Uint8Array>(topic: string, codecs?: KeyCodecs<K, V>): Keys<K, V>;
+  keys<Key, Value, ReadValue>(topic: DeclaredTopic<Key, unknown, Value, ReadValue>): Keys<Key, Value, ReadValue>;
+  keys(topic: string | DeclaredTopic, codecs: KeyCodecs<unknown, unknown> = {}): Keys<unknown, unknown> {
+    this.#throwIfClosed();
+    warnOfUnknownOptions(this.#ports.logger, 'client.keys', codecs, { names: { key: true, value: true } });
+    return new Keys(this.#keyAccess, keyedTopic(this.#ports.logger, topic, codecs));
   }
 
   /**
@@ -570,6 +594,7 @@ export class Client {
 
   async #flushAndDisconnect({ drain }: { readonly drain: boolean }): Promise<void> {
     this.#signal?.removeEventListener('abort', this.#onAbort);
+    this.#keyAccess.close();
     await Promise.all(
       [...this.#open, this.#producers, ...this.#scheduleStores.values()].map((each) => each.close({ drain })),
     );

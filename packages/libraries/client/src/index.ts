@@ -145,4 +145,7 @@ export type {
   WorkerBackoff,
   WorkerOptions,
 } from './jobs/worker/worker-options.ts';
+export type * from './keys/key-types.ts';
+export type { KeyCodecs } from './keys/keyed-topic.ts';
+export { Keys } from './keys/keys.ts';
 export { createClient, type NodeClientOptions, type RegistryOptions } from './node.ts';

@@ -78,7 +78,14 @@ export function topicDifferences(
       value !== undefined &&
       !isSameConfigValue({ name: setting, value: String(value) }, configs[setting])
     )
-      add(setting, value, configs[setting], `run moldau topic config set ${name} "${setting}=${value}"`);
+      add(
+        setting,
+        value,
+        configs[setting],
+        setting === 'key.index'
+          ? 'copy the records to a new topic, because key.index cannot change'
+          : `run moldau topic config set ${name} "${setting}=${value}"`,
+      );
   }
   return differences;
 }

@@ -22,6 +22,7 @@ import {
  * - `BAD_RECORD`: a codec or a schema rejected a record, or a part of it is not bytes.
  * - `INCOMPATIBLE_SCHEMA`: the registry rejected the schema of a typed topic, because of its earlier versions.
  * - `QUEUE_FULL`: a declared queue takes no jobs, or no delayed ones, until workers have finished some. Nothing was stored.
+ * - `CONFLICT`: a key does not have the version that the caller has named. Nothing was written.
  * - `LOG_TRUNCATED`: the log no longer contains records that this consumer has delivered.
  * - `NO_COMMITTED_OFFSET`: the group has no committed offset for a partition, and `autoOffsetReset` is `none`.
  */
@@ -38,6 +39,7 @@ export type ClientErrorCode =
   | 'BAD_RECORD'
   | 'INCOMPATIBLE_SCHEMA'
   | 'QUEUE_FULL'
+  | 'CONFLICT'
   | 'LOG_TRUNCATED'
   | 'NO_COMMITTED_OFFSET';
 
@@ -183,6 +185,7 @@ function isCodeRetriable(code: ClientErrorCode): boolean {
     case 'INCOMPATIBLE_SCHEMA':
     case 'LOG_TRUNCATED':
     case 'QUEUE_FULL':
+    case 'CONFLICT':
     case 'NO_COMMITTED_OFFSET':
       return false;
     default:

@@ -38,7 +38,7 @@ export class BatchOutcomes {
   onEnd(queue: PartitionQueue, batch: ProducerBatch, end: ProduceResult | RpcCloseReason): void {
     const { metadata, ports } = this.#context;
     const { topic, partition } = queue;
-    const { recordCount } = batch;
+    const recordCount = batch.partCountMax;
     const { baseOffset, error, refresh, identityLost, ...ended } = attemptEnd(end, { topic, partition, recordCount });
     const outcome = ended.outcome === 'rejected' ? this.#rejection(queue, batch, end, error) : ended.outcome;
     if (outcome === 'delivered' && this.#context.standby?.isLeaving) {
@@ -48,6 +48,7 @@ export class BatchOutcomes {
     }
     assert(outcome === 'delivered' || error !== undefined, 'a failed attempt has an error');
     batch.jobIds = 'jobIds' in end ? end.jobIds : undefined;
+    batch.verdicts = 'verdicts' in end ? end.verdicts : undefined;
     batch.lastError = error;
     if ('correlation' in end) this.reached(queue);
     else {
@@ -87,7 +88,7 @@ export class BatchOutcomes {
     if (awaitsTakeover(this.#context, error?.code) && !batch.isTransactional) return 'notAppended';
     const { topic, partition } = queue;
     const { recordCount } = batch;
-    const errors = rejectedRecords(end, { topic, partition, recordCount });
+    const errors = batch.withChains(rejectedRecords(end, { topic, partition, recordCount }));
     if (errors.size === 0 || batch.maybeAppended) return 'rejected';
     batch.recordErrors = errors;
     if (batch.isTransactional) return 'rejected';

@@ -1,5 +1,5 @@
 import { assert, type Checksum, stringifiable } from '@moldau/base';
-import type { JobIdCheck } from '@moldau/proto';
+import type { JobIdCheck, Verdicts } from '@moldau/proto';
 import {
   assignProducer,
   BATCH_HEADER_BYTES,
@@ -7,6 +7,7 @@ import {
   type Codec,
   compress,
   parseBatchHeader,
+  type RecordData,
   readBatchRecords,
   withRecords,
 } from '@moldau/records';
@@ -18,7 +19,24 @@ import type { InFlightBatch } from './in-flight-batches.ts';
 
 /** Settles the promise of one record. Undefined for a record from `enqueue`, unless it is traced. */
 export type RecordSettlement =
-  { resolve(metadata: RecordMetadata): void; reject(error: unknown): void; readonly isEnqueued?: boolean } | undefined;
+  | {
+      resolve(metadata: RecordMetadata, judged?: JudgedRecord): void;
+      reject(error: unknown): void;
+      readonly isEnqueued?: boolean;
+    }
+  | undefined;
+
+/** What the acknowledgement of its batch says about a record with a condition. */
+export interface JudgedRecord {
+  readonly verdicts: Verdicts;
+  /** The place of the record in its batch. */
+  readonly index: number;
+  /** Whether an earlier attempt of the batch may have been appended. */
+  readonly isRepeated: boolean;
+}
+
+/** The first record of a chain is settled for all. */
+const CHAINED: RecordSettlement = { resolve: () => undefined, reject: () => undefined };
 
 /** Whether the record is from `enqueue`, so that the caller does not get its outcome. */
 export function isUnawaited(settlement: RecordSettlement): boolean {
@@ -43,7 +61,7 @@ const NO_IDENTITY: ProducerIdentity = { producerId: -1, producerEpoch: -1 };
 
 /**
  * Batch of records for one partition. It gathers records, is closed, and is settled once. A batch that was split is
- * settled through its parts.
+ * settled through its parts. A chain, which is a record with a condition and its `chained` records, is never divided.
  */
 export class ProducerBatch implements InFlightBatch {
   readonly partition: number;
@@ -62,6 +80,8 @@ export class ProducerBatch implements InFlightBatch {
   recordErrors: ReadonlyMap<number, MoldauError> | undefined;
   /** What the broker has said about the ids of jobs in its last response. */
   jobIds: JobIdCheck | undefined;
+  /** What it has said about conditions. */
+  verdicts: Verdicts | undefined;
   /** Whether a flush waits for this batch: it is then sent without linger. */
   urgent = false;
   readonly #pool: BufferPool | undefined;
@@ -77,6 +97,9 @@ export class ProducerBatch implements InFlightBatch {
   #isStamped = false;
   /** The indexes of the records whose ids a broker checks. */
   #withIds: Set<number> | undefined;
+  /** The length of each chain, by the index of its first record. */
+  #chains: Map<number, number> | undefined;
+  #chainedCount = 0;
   /** Whether another record has a timestamp that its caller has chosen. */
   #hasOwnTimestamps = false;
   #reservedBytes = 0;
@@ -101,6 +124,11 @@ export class ProducerBatch implements InFlightBatch {
 
   get recordCount(): number {
     return this.#timestamps.length;
+  }
+
+  /** Number of parts into which it can be split at most. */
+  get partCountMax(): number {
+    return this.recordCount - this.#chainedCount;
   }
 
   get isSettled(): boolean {
@@ -142,6 +170,28 @@ export class ProducerBatch implements InFlightBatch {
     this.#timestamps.push(record.timestamp);
     this.#settlements.push(settlement);
     this.#reservedBytes += record.bytesMax;
+    if (record.chained !== undefined) this.#appendChained(record.chained, record.timestamp);
+  }
+
+  #appendChained(chained: readonly RecordData[], timestamp: number): void {
+    this.#chains = (this.#chains ?? new Map<number, number>()).set(this.recordCount - 1, 1 + chained.length);
+    this.#chainedCount += chained.length;
+    for (const data of chained) {
+      this.#builder.append(data, timestamp);
+      this.#timestamps.push(timestamp);
+      this.#settlements.push(CHAINED);
+    }
+  }
+
+  /** Returns the errors of rejected records, and the same errors for the other records of their chains. */
+  withChains(errors: ReadonlyMap<number, MoldauError>): ReadonlyMap<number, MoldauError> {
+    const all = new Map(errors);
+    for (const [first, length] of this.#chains ?? []) {
+      const indexes = Array.from({ length }, (_, step) => first + step);
+      const error = indexes.map((index) => errors.get(index)).find(Boolean);
+      if (error !== undefined) for (const index of indexes) all.set(index, error);
+    }
+    return all;
   }
 
   /** Whether {@link pack} is done. */
@@ -185,14 +235,14 @@ export class ProducerBatch implements InFlightBatch {
 
   /**
    * Splits the batch into batches of at most this size, in order, each with at least one record. Returns the batch
-   * itself if it is not larger or has only one record. The promises of the records are then settled by the parts.
+   * itself if it is not larger or has only one record or chain. The promises of the records are then settled by the parts.
    */
   split(batchBytesMax: number): readonly ProducerBatch[] {
     assert(!this.#settled && !this.inFlight, 'a batch is split while it waits');
-    if (this.recordCount === 1 || this.sizeBytes <= batchBytesMax) return [this];
+    if (this.partCountMax === 1 || this.sizeBytes <= batchBytesMax) return [this];
     const parts: ProducerBatch[] = [];
     let last = this.#part();
-    for (const [index, record] of this.#records().entries()) {
+    for (const [index, record] of this.#records()) {
       if (!last.fits(record, batchBytesMax)) {
         parts.push(last);
         last = this.#part();
@@ -212,7 +262,7 @@ export class ProducerBatch implements InFlightBatch {
     const rest = this.#part();
     const refused = this.#part();
     const errors = new Map<number, MoldauError>();
-    for (const [index, record] of this.#records().entries()) {
+    for (const [index, record] of this.#records()) {
       const error = this.recordErrors.get(index);
       if (error !== undefined) errors.set(refused.recordCount, error);
       (error === undefined ? rest : refused).append(record, this.#settlements[index]);
@@ -223,13 +273,18 @@ export class ProducerBatch implements InFlightBatch {
     return { rest, refused };
   }
 
-  #records(): EncodedRecord[] {
+  /** Returns the records with their indexes, as they were appended. */
+  *#records(): Iterable<[number, EncodedRecord]> {
     const bytes = this.#finish();
     const { partition } = this;
-    return readBatchRecords(bytes, parseBatchHeader(bytes)).map(({ key, value, headers, timestampMs }) => {
-      const data = { key, value, headers };
-      return { data, timestamp: timestampMs, partition, bytesMax: recordBytesMax(data) };
-    });
+    const records = readBatchRecords(bytes, parseBatchHeader(bytes));
+    for (const [index, data] of records.entries()) {
+      if (this.#settlements[index] === CHAINED) continue;
+      const length = this.#chains?.get(index);
+      const chained = length === undefined ? undefined : records.slice(index + 1, index + length);
+      const bytesMax = [data, ...(chained ?? [])].reduce((sum, each) => sum + recordBytesMax(each), 0);
+      yield [index, { data, timestamp: data.timestampMs, partition, chained, bytesMax }];
+    }
   }
 
   /** Returns all parts. */
@@ -270,6 +325,7 @@ export class ProducerBatch implements InFlightBatch {
     this.#leavePool({ isReusable: this.attempts === 1 });
     for (const index of this.jobIds?.unknown ?? []) this.#withIds?.delete(index);
     const firsts = this.jobIds && new Map(this.jobIds.duplicates.map(({ index, firstOffset }) => [index, firstOffset]));
+    const { verdicts, maybeAppended: isRepeated } = this;
     for (let index = 0; index < this.#settlements.length; index++) {
       const first = firsts?.get(index);
       const offset = baseOffset < 0 ? -1n : BigInt(first ?? baseOffset + index);
@@ -279,7 +335,8 @@ export class ProducerBatch implements InFlightBatch {
       const timestamp = this.#timestamps[index] ?? 0;
       if (firsts !== undefined && this.#withIds?.has(index))
         settlement.resolve(stringifiable({ partition, offset, timestamp, duplicate: first !== undefined }));
-      else settlement.resolve(stringifiable({ partition, offset, timestamp }));
+      else if (verdicts === undefined) settlement.resolve(stringifiable({ partition, offset, timestamp }));
+      else settlement.resolve(stringifiable({ partition, offset, timestamp }), { verdicts, index, isRepeated });
     }
     this.#onSettled(this, BigInt(baseOffset), undefined);
   }

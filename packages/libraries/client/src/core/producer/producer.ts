@@ -8,7 +8,7 @@ import {
   unixMsProblem,
   warnOfUnknownOptions,
 } from '@moldau/base';
-import { partitionOfKey } from '@moldau/records';
+import { IF_VERSION, partitionOfKey } from '@moldau/records';
 import { SIGNAL_OPTIONS } from '../base/call-options.ts';
 import { errorFromCall, MoldauError } from '../base/errors.ts';
 import { checkTopicName } from '../base/topic-name.ts';
@@ -160,10 +160,7 @@ export class Producer<K = Uint8Array, V = Uint8Array> {
         enqueue: (topic, record, delay) => this.#enqueue(topic, record, delay),
         ready: (signal) => this.ready({ signal }),
         flush: () => this.#flushed(),
-        drop: (error) => {
-          this.#dropUnbatched(error);
-          this.#sender.drop(error);
-        },
+        drop: (error) => this.drop(error),
         onReady: () => this.#sender.drainSoon(),
       });
     }
@@ -240,6 +237,21 @@ export class Producer<K = Uint8Array, V = Uint8Array> {
       reject(error);
     }
     return abortable(promise, signal);
+  }
+
+  /**
+   * @internal Sends a record with a condition, and those that are chained to it.
+   * @throws MoldauError MESSAGE_TOO_LARGE, CLOSED
+   */
+  sendChain(topic: string, record: EncodedRecord, settlement: RecordSettlement): void {
+    this.#throwIfClosed();
+    this.#acceptInOrder(topic, this.#checkSize(topic, record), settlement);
+  }
+
+  /** @internal Fails all records that are not settled: with this error, or with OUTCOME_UNKNOWN if they were sent. */
+  drop(error: MoldauError): void {
+    this.#dropUnbatched(error);
+    this.#sender.drop(error);
   }
 
   #acceptInOrder(topic: string, record: EncodedRecord, settlement: RecordSettlement): void {
@@ -470,6 +482,7 @@ export class Producer<K = Uint8Array, V = Uint8Array> {
     const encoded = isTyped
       ? encodeTypedRecord(to, record, { registrations, nowMs })
       : encodeRecord(topic, record, this.#codecs, nowMs);
+    if (record.headers !== undefined) checkNoCondition(topic, encoded);
     const problem = record.timestamp === undefined ? undefined : unixMsProblem(record.timestamp);
     if (problem !== undefined) pools.warnings.once('producer.timestamp_not_ms', { topic, reason: problem });
     return this.#checkSize(topic, hook.prepare(topic, encoded, record, delay));
@@ -691,6 +704,13 @@ export class Producer<K = Uint8Array, V = Uint8Array> {
     assert(this.#bufferedBytes >= 0, 'the buffer releases only reserved bytes', { bufferedBytes: this.#bufferedBytes });
     this.#waiting.admit(this.#fits);
   }
+}
+
+/** A broker acknowledges the batch of a record that it drops for its condition, and other brokers ignore the condition. */
+function checkNoCondition(topic: string, { data }: EncodedRecord): void {
+  if (!data.headers.some(({ name }) => name === IF_VERSION)) return;
+  const message = `a producer cannot tell whether the condition in the header ${IF_VERSION} has held: use client.keys(topic).append`;
+  throw new MoldauError('BAD_RECORD', message, { topic });
 }
 
 function failureOf(error: unknown, topic: string): MoldauError {

@@ -94,7 +94,9 @@ export interface EncodedRecord {
   readonly partition: number | undefined;
   /** Bytes that choose the partition instead of the key. */
   readonly partitionKey?: Uint8Array | undefined;
-  /** Upper bound of its size in a batch. */
+  /** Only for a record with a condition: the records that follow it in the same batch, and stand or fall with it. */
+  readonly chained?: readonly RecordData[] | undefined;
+  /** Upper bound of its size in a batch, with the chained records. */
   readonly bytesMax: number;
   /** Set while a validator, the registry or the cluster has not answered. The key and value in `data` are then not final. */
   readonly pending?: Promise<FinalFields> | undefined;

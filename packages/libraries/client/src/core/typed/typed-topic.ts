@@ -1,5 +1,5 @@
 import { type Codec, type KnownOptions, kindOf, type Logger, warnOfUnknownOptions } from '@moldau/base';
-import { checkNumber, checkObject } from '../base/checks.ts';
+import { checkChoice, checkNumber, checkObject } from '../base/checks.ts';
 import { MoldauError } from '../base/errors.ts';
 import { checkTopicName } from '../base/topic-name.ts';
 import { string } from '../records/codec.ts';
@@ -26,12 +26,25 @@ export interface TopicDefinition<Key, Value> extends TopicLayout {
   readonly key?: Key;
   /** A schema or a codec. */
   readonly value: Value;
+  /**
+   * Sets the config `key.index`, which `client.keys` needs. `last` keeps the last record of each key, and `history` all its
+   * records until a tombstone erases them. It cannot change once the topic exists. Default: no index.
+   */
+  readonly keyIndex?: 'last' | 'history' | undefined;
   /** What is registered, unchanged. Default: what the schema gives by Standard JSON Schema. */
   readonly jsonSchema?: { readonly key?: JsonSchema; readonly value?: JsonSchema } | undefined;
 }
 
 const DEFINITION_OPTIONS: KnownOptions<keyof TopicDefinition<unknown, unknown>> = {
-  names: { key: true, value: true, jsonSchema: true, partitions: true, replicationFactor: true, configs: true },
+  names: {
+    key: true,
+    value: true,
+    keyIndex: true,
+    jsonSchema: true,
+    partitions: true,
+    replicationFactor: true,
+    configs: true,
+  },
   renamed: { schema: 'value', numPartitions: 'partitions', configEntries: 'configs' },
 };
 
@@ -101,10 +114,13 @@ export function defineTopic(
 ): DeclaredTopic & Pick<TypedTopic, 'has'> {
   checkTopicName(name);
   checkObject('the definition of a topic', definition);
-  const { key = string(), value, jsonSchema = {}, partitions, replicationFactor, configs } = definition;
+  const { key = string(), value, jsonSchema = {}, partitions, replicationFactor, configs, keyIndex } = definition;
   checkNumber('partitions', partitions);
   checkNumber('replicationFactor', replicationFactor);
   if (configs !== undefined) checkObject('configs', configs);
+  checkChoice('keyIndex', keyIndex, ['last', 'history']);
+  if (keyIndex !== undefined && (configs?.['key.index'] ?? keyIndex) !== keyIndex)
+    throw invalid(name, 'keyIndex and the config key.index differ: leave the config out');
   checkJsonSchemas(jsonSchema);
   const topic: DeclaredTopic & Pick<TypedTopic, 'has'> = {
     name,
@@ -112,7 +128,7 @@ export function defineTopic(
     value: partOf(value, jsonSchema.value, { topic: name, part: 'value' }),
     partitions,
     replicationFactor,
-    configs,
+    configs: keyIndex === undefined ? configs : { ...configs, 'key.index': keyIndex },
     has: (message): message is typeof message & { key: unknown; value: unknown } => message.topic === name,
   };
   definitions.set(topic, definition);

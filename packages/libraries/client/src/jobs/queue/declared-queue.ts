@@ -37,7 +37,7 @@ export interface QueueRules extends Pick<WorkerOptions, 'orderBy' | 'retries' | 
 }
 
 /** Options of {@link defineQueue} for a queue with a topic of its own. */
-export interface QueueDefinition<Key, Value> extends QueueRules, TopicDefinition<Key, Value> {
+export interface QueueDefinition<Key, Value> extends QueueRules, Omit<TopicDefinition<Key, Value>, 'keyIndex'> {
   /** Number of partitions; default 1. Any number of workers can share one partition. */
   readonly partitions?: number | undefined;
 }
