@@ -1,7 +1,7 @@
 export { AgeClock } from './age-clock.ts';
 export { cleanedBatch } from './compaction/cleaned-batch.ts';
 export { AbortedBatches, EmptiedTransactions } from './compaction/emptied-transactions.ts';
-export { enterKeys } from './compaction/enter-keys.ts';
+export { type CompactionScope, enterKeys, hasNoCompactedTombstone, removesNothing } from './compaction/enter-keys.ts';
 export { KeyDigest } from './compaction/key-digest.ts';
 export { OffsetMap } from './compaction/offset-map.ts';
 export { TombstoneExpiry } from './compaction/tombstone-expiry.ts';

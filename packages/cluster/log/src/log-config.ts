@@ -56,6 +56,8 @@ export interface CompactionConfig {
   readonly lagMsMax: number;
   /** Time for which a tombstone is kept after the first compaction that found it. */
   readonly tombstoneMs: number;
+  /** Whether only a tombstone supersedes the earlier records of its key. Default false: every record does. */
+  readonly keepsHistory?: boolean;
 }
 
 const MIB = 1024 * 1024;

@@ -613,6 +613,7 @@ function toLogConfig(config: TopicConfig): LogConfig {
     // Otherwise each segment would be overdue when it reaches the minimum, and cause a compaction of the whole log.
     lagMsMax: lagMsMax > lagMsMin ? lagMsMax : lagMsMin + lagMsMax,
     tombstoneMs: config.deleteRetentionMs,
+    keepsHistory: config.keyIndex === 'history',
   };
   const groups = config.queueGroups;
   return {

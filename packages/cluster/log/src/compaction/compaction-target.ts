@@ -7,7 +7,8 @@ import type { SegmentStore } from '../segment/segment-store.ts';
 
 /** What a compaction has removed so far. */
 export interface Removals extends Pick<Lineage, 'purgeOffset' | 'lossOffset' | 'supersedingEnd'> {
-  readonly isTombstoneLeft: boolean;
+  /** Undefined if the compaction has not looked at the old records. */
+  readonly isTombstoneLeft: boolean | undefined;
 }
 
 /** The interface through which one compaction reads and changes its log. */
@@ -57,5 +58,5 @@ export interface CompactionTarget {
   /** Called before segments are replaced. */
   readonly removed: (removals: Removals) => void;
   /** Called when all segments before this offset are compacted. */
-  readonly compactedTo: (endOffset: Offset, isTombstoneLeft: boolean) => void;
+  readonly compactedTo: (endOffset: Offset, isTombstoneLeft: Removals['isTombstoneLeft']) => void;
 }

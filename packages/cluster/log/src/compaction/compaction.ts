@@ -13,7 +13,7 @@ import { cleanedBatch, type KeepRules, thinnedBatch } from './cleaned-batch.ts';
 import { CompactedSegment } from './compacted-segment.ts';
 import type { CompactionTarget, Removals } from './compaction-target.ts';
 import { AbortedBatches, EmptiedTransactions } from './emptied-transactions.ts';
-import { enterKeys } from './enter-keys.ts';
+import { enterKeys, removesNothing } from './enter-keys.ts';
 import { KeyDigest } from './key-digest.ts';
 import { OffsetMap } from './offset-map.ts';
 import { type CompactionPlan, segmentGroups } from './plan.ts';
@@ -67,6 +67,12 @@ export interface FinishedReplacement {
  */
 const SWAP_BYTES = 64 * 1024 * 1024;
 
+/**
+ * A compaction that removes nothing joins neighbouring segments only if there are this many. Otherwise a quiet history
+ * would either be copied for each new segment, or gain a segment with every `max.compaction.lag.ms`.
+ */
+const JOINED_SEGMENTS_MIN = 64;
+
 export interface CompactionSummary {
   /** All records below this offset are compacted now. */
   readonly endOffset: Offset;
@@ -85,6 +91,8 @@ export interface CompactionSummary {
  * a later one of the same key. If the map cannot hold all keys, the compaction covers only the first part of the new
  * records, and the next compaction continues there.
  *
+ * In a history only tombstones enter the map. If there are none, the compaction reads only the new part.
+ *
  * The segments are replaced from the oldest on. So the earlier values of a key are gone before its tombstone is.
  */
 export class Compaction {
@@ -96,6 +104,9 @@ export class Compaction {
   #lossOffset: Offset = 0;
   #supersedingEnd: Offset = 0;
   #isTombstoneLeft = false;
+  /** Whether offsets are missing between the new batches. */
+  #hasNewGaps = false;
+  #removesNothing = false;
 
   constructor(ports: CompactionPorts, host: CompactionHost, log: CompactionTarget, plan: CompactionPlan) {
     this.#ports = ports;
@@ -116,7 +127,8 @@ export class Compaction {
     const map = newMap(end - dirtyStart);
     const known = { map, mapEnd: await this.#fill(map), guard: new TombstoneGuard(dirtyStart, newMap) };
     const isByKey = this.#plan.unfinished === undefined && this.#plan.trimsBelow === undefined;
-    if (isByKey) this.#supersedingEnd = Math.max(this.#supersedingEnd, known.mapEnd);
+    this.#removesNothing = removesNothing(map, this.#plan);
+    if (isByKey && !this.#removesNothing) this.#supersedingEnd = Math.max(this.#supersedingEnd, known.mapEnd);
     const first = await this.#pass(known);
     if (first === undefined || !known.guard.isCollecting) return first;
     known.guard.beginSecondPass();
@@ -141,7 +153,11 @@ export class Compaction {
       // ones.
       return batchEnd === end || producerEnds.has(batchEnd) || isProducerReset(header) || this.#log.beginsEpoch(header);
     };
-    const groups = segmentGroups(segments.segments, mapEnd, segmentBytesMax);
+    const groups = segmentGroups(segments.segments, mapEnd, segmentBytesMax).filter((each) => this.#isCopied(each));
+    if (groups.length === 0 && this.#removesNothing) {
+      const summary = { endOffset: mapEnd, sourceBytes: 0, keptBytes: 0, mapUtilization: 0, uncompactable: undefined };
+      return (await this.#swap([], mapEnd)) ? summary : undefined;
+    }
     let [sourceBytes, keptBytes, waitingBytes] = [0, 0, 0];
     let waiting: Replacement[] = [];
     const transactions = new EmptiedTransactions();
@@ -167,23 +183,31 @@ export class Compaction {
     return undefined;
   }
 
+  /** Whether a group of segments is copied. Without records to remove, it is only joined, or gets parities for its gaps. */
+  #isCopied(group: readonly Segment[]): boolean {
+    if (!this.#removesNothing || group.length >= JOINED_SEGMENTS_MIN) return true;
+    return this.#hasNewGaps && group.some(({ generation }) => generation === 0);
+  }
+
   /**
    * Puts the keys of the records that have not been compacted yet into the map. Returns the offset up to which the map
    * has all keys.
    */
   async #fill(map: OffsetMap): Promise<Offset> {
     const { dirtyStart, end } = this.#plan;
-    let mapEnd = end;
+    let [mapEnd, nextOffset] = [end, dirtyStart];
     // Iterate over a copy, since retention may remove segments in the meantime.
     for (const segment of [...this.#log.segments.segments]) {
       if (segment.baseOffset >= mapEnd || !this.#log.isCurrent()) break;
       if ((this.#log.segments.next(segment)?.baseOffset ?? end) <= dirtyStart) continue;
       const aborted = new AbortedBatches(await this.#log.abortedIn(segment));
       await this.#scan(segment, dirtyStart, async (batch, header) => {
+        this.#hasNewGaps ||= header.baseOffset > nextOffset;
+        nextOffset = batchEndOffset(header);
         this.#coverMarkerOf(header);
         // Skip markers and aborted records: they must not supersede earlier records.
         if (isControl(header) || aborted.has(header)) return true;
-        const fullAt = await enterKeys(this.#ports, map, { batch, header, from: dirtyStart });
+        const fullAt = await enterKeys(this.#ports, map, this.#plan, { batch, header, from: dirtyStart });
         mapEnd = fullAt ?? mapEnd;
         return fullAt === undefined;
       });
@@ -247,6 +271,7 @@ export class Compaction {
 
   #cleaned(batch: Uint8Array, header: BatchHeader, rules: KeepRules): Promise<Uint8Array | undefined> {
     const { unfinished, trimsBelow } = this.#plan;
+    if (this.#removesNothing) return Promise.resolve(batch);
     if (trimsBelow !== undefined) return Promise.resolve(batchEndOffset(header) > trimsBelow ? batch : undefined);
     if (unfinished === undefined) return cleanedBatch(this.#ports, batch, header, rules);
     return thinnedBatch(this.#ports, { batch, header }, rules, unfinished);
@@ -268,7 +293,7 @@ export class Compaction {
       purgeOffset: this.#purgeOffset,
       lossOffset: this.#lossOffset,
       supersedingEnd: this.#supersedingEnd,
-      isTombstoneLeft: this.#isTombstoneLeft,
+      isTombstoneLeft: this.#removesNothing ? undefined : this.#isTombstoneLeft,
     });
   }
 

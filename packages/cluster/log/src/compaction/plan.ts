@@ -3,6 +3,7 @@ import { isWithin } from '../age-clock.ts';
 import type { CompactionConfig } from '../log-config.ts';
 import { type AgeNow, agesFromMs } from '../record-age.ts';
 import type { Segment } from '../segment/segment.ts';
+import type { CompactionScope } from './enter-keys.ts';
 import type { UnfinishedRecords } from './unfinished-records.ts';
 
 /** The parts of a log that the planner needs. */
@@ -28,7 +29,7 @@ export interface CompactibleLog {
 const REST_SHARE = 1 / 32;
 
 /** The plan for the next compaction of a log. */
-export interface CompactionPlan {
+export interface CompactionPlan extends CompactionScope {
   /** Offset from which on the log has not been compacted. */
   readonly dirtyStart: Offset;
   /** End of the segments that may be compacted now. */
@@ -74,8 +75,10 @@ export function compactionPlan(log: CompactibleLog, config: CompactionConfig, no
   }
   const dirtyRatio = dirtyBytes === 0 ? 0 : dirtyBytes / (cleanBytes + dirtyBytes);
   const isWholeSegments = dirtyBytes > 0 || cleanEnd === end;
-  const isDue = isWholeSegments && (isOverdue || dirtyRatio > config.dirtyRatioMin || log.tombstonesDueMs <= nowMs);
-  return { dirtyStart, end, dirtyRatio, isOverdue, isDue, tombstoneMs: config.tombstoneMs };
+  const areTombstonesDue = log.tombstonesDueMs <= nowMs;
+  const isDue = isWholeSegments && (isOverdue || dirtyRatio > config.dirtyRatioMin || areTombstonesDue);
+  const { tombstoneMs, keepsHistory = false } = config;
+  return { dirtyStart, end, dirtyRatio, isOverdue, isDue, tombstoneMs, keepsHistory, areTombstonesDue };
 }
 
 /**

@@ -19,6 +19,7 @@ import {
   splitBatches,
 } from '@moldau/records';
 import type { CompactionTarget } from '../compaction/compaction-target.ts';
+import { hasNoCompactedTombstone } from '../compaction/enter-keys.ts';
 import { type CompactionPlan, closingMs, compactionPlan } from '../compaction/plan.ts';
 import { TombstoneExpiry } from '../compaction/tombstone-expiry.ts';
 import type { RangeCount, UnfinishedRecords } from '../compaction/unfinished-records.ts';
@@ -743,6 +744,7 @@ export class ReplicaLog implements PartitionLog, HostedLog, WrittenLog, CheckedL
   get #tombstonesDueMs(): number {
     const [{ compaction }, [first]] = [this.#config, this.#segments.segments];
     if (compaction === undefined || first === undefined || this.#compactedEnd <= this.#at.start) return Infinity;
+    if (hasNoCompactedTombstone(compaction, this.#lineage)) return Infinity;
     return this.#tombstones.dueMs(compaction, first.createdMs);
   }
 
@@ -821,7 +823,8 @@ export class ReplicaLog implements PartitionLog, HostedLog, WrittenLog, CheckedL
         }),
       compactedTo: (endOffset, isTombstoneLeft) => {
         if (endOffset === end && trimmedStart === undefined) this.#compactedMs = this.ageNowMs;
-        if ((trimmedStart ?? hold) === undefined) this.#tombstones.compacted(this.ageNowMs, isTombstoneLeft);
+        if ((trimmedStart ?? hold) === undefined && isTombstoneLeft !== undefined)
+          this.#tombstones.compacted(this.ageNowMs, isTombstoneLeft);
         // A trim and a thinning have not looked at keys. A later compaction must do that.
         if (trimmedStart !== undefined) [this.#trimmedStart, this.#trim] = [trimmedStart, undefined];
         else if (hold === undefined) this.#compactedEnd = endOffset;

@@ -306,3 +306,47 @@ describe('a record below the log start', () => {
     expect([filesWith(world, SECRET), metric(directory, 'moldau_log_compactions_total')]).toEqual([[], 0]);
   });
 });
+
+describe('a history', () => {
+  const HISTORY: LogConfig = { ...WEEKLY, compaction: { ...COMPACTION, keepsHistory: true } };
+
+  test('loses the records before a tombstone within eight days, and later the tombstone, though values follow it', async () => {
+    const [world, directory, log] = await opened('erased', HISTORY);
+    for (const value of [SECRET, SECRET]) write(log, 'ann', value);
+    write(log, 'bob', '1');
+    await passDays(world, directory, 8);
+    for (const value of [null, 'new', 'newer']) write(log, 'ann', value);
+    await passDays(world, directory, 8);
+    expect(filesWith(world, SECRET)).toEqual([]);
+    expect(await pairsOf(world, log)).toEqual(['2 bob=1', '3 ann=null', '4 ann=new', '5 ann=newer']);
+    write(log, 'bob', '2');
+    await passDays(world, directory, 8);
+    expect(await pairsOf(world, log)).toEqual(['2 bob=1', '4 ann=new', '5 ann=newer', '6 bob=2']);
+    expect(log.lineage.purgeOffset).toBe(4);
+  });
+
+  test('without tombstones is not copied, also after a restart, until it has 64 small segments', async () => {
+    const config = { ...HISTORY, compaction: { ...COMPACTION, keepsHistory: true, lagMsMax: HOUR_MS / 2 } };
+    let [world, directory, log] = await opened('whole', config);
+    const generations = (): number[] =>
+      hosted(log)
+        .segmentFacts()
+        .map(({ generation }) => generation);
+    const add = async (count: number): Promise<void> => {
+      for (let index = 0; index < count; index++) {
+        write(log, 'ann', 'x');
+        await passDays(world, directory, 3 / 24);
+      }
+    };
+    await add(30);
+    world.kill();
+    [directory, log] = await reopen(world, config);
+    startCleaner(directory);
+    // The restart opens the last segment again, so that one gets two records.
+    await add(34);
+    expect([log.compactedEnd, log.lineage.supersedingEnd, generations()]).toEqual([64, 0, Array(63).fill(0)]);
+    await add(1);
+    expect(generations()).toHaveLength(1);
+    expect(await pairsOf(world, log)).toHaveLength(65);
+  });
+});

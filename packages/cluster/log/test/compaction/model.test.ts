@@ -12,7 +12,8 @@ import { COMPACTED, createLog, keyedBatch, LIMITS, type Pair, pairsOf, reopen } 
 /**
  * Compares random histories of a compacted log with a naive model: the list of all records. The last record of each key must survive
  * unless it is a tombstone, everything above the compacted part must be there, and order and offsets must not change. Records of
- * aborted transactions are not there for the other records, and leave the compacted part.
+ * aborted transactions are not there for the other records, and leave the compacted part. In a history, all records after the last
+ * tombstone of their key must survive.
  */
 type Step =
   | {
@@ -88,7 +89,7 @@ class Run {
     this.#allow();
   }
 
-  static async start(seed: number): Promise<Run> {
+  static async start(seed: number, keepsHistory: boolean): Promise<Run> {
     const world = new LogWorld(seed);
     world.config = {
       ...world.config,
@@ -98,7 +99,13 @@ class Run {
     };
     world.hasSharedFile = seed % 2 === 0;
     const directory = await world.open();
-    const compaction = { dirtyRatioMin: seed % 5 === 0 ? 0.3 : 0, lagMsMin: 0, lagMsMax: 1e12, tombstoneMs: 60 };
+    const compaction = {
+      dirtyRatioMin: seed % 5 === 0 ? 0.3 : 0,
+      lagMsMin: 0,
+      lagMsMax: 1e12,
+      tombstoneMs: 60,
+      keepsHistory,
+    };
     const config = { ...COMPACTED, segmentBytesMax: seed % 7 === 0 ? 1_000 : 300, compaction };
     return new Run(world, seed, directory, await createLog(world, directory, config), config);
   }
@@ -219,10 +226,11 @@ class Run {
     expect(found).toEqual(all.filter((pair) => found.includes(pair)));
     expect(this.#records).toHaveLength(endOffset);
     const kept = new Set(found);
+    const supersedes = ([, value]: Pair): boolean => value === null || !this.#config.compaction?.keepsHistory;
     const lastOf = (records: readonly ModelRecord[]): Map<string, number> =>
       new Map(
         records.flatMap(({ pair, ended }, offset) =>
-          pair === undefined || ended?.outcome === 'abort' ? [] : [[pair[0], offset] as const],
+          pair === undefined || ended?.outcome === 'abort' || !supersedes(pair) ? [] : [[pair[0], offset] as const],
         ),
       );
     const last = lastOf(this.#records);
@@ -234,11 +242,13 @@ class Run {
       if (offset < startOffset || record.pair === undefined) continue;
       const [key, value] = record.pair;
       const isKept = kept.has(shown(record, offset));
-      const isSuperseded = offset < compactedEnd && lastCompacted.get(key) !== offset;
+      const isAborted = record.ended?.outcome === 'abort';
+      const isSuperseded = offset < compactedEnd && (isAborted || offset < (lastCompacted.get(key) ?? -1));
       if (isSuperseded) expect(isKept, `${offset} ${key} is superseded`).toBe(false);
       // A cancelled compaction may have removed others already.
-      if (offset >= openStart || (last.get(key) === offset && value !== null))
+      if (offset >= openStart || (!isAborted && offset >= (last.get(key) ?? -1) && value !== null))
         expect(isKept, `${offset} ${key} stays`).toBe(true);
+      if (!isKept) expect(offset).toBeLessThan(this.#log.lineage.supersedingEnd);
     }
   }
 
@@ -270,17 +280,27 @@ class Run {
   }
 }
 
+/** A topic of histories has no transactions. Tombstones are rare in it, so that some compactions find none. */
+function ofHistory(step: Step, index: number): Step {
+  if (step.kind !== 'append') return step;
+  const keys = step.keys.map(([key, isDeleted]) => [key, isDeleted && index % 16 < 5] as const);
+  return { ...step, keys, producerId: -1 };
+}
+
 function shareOf(step: Step): number {
   return 'share' in step ? step.share : 0;
 }
 
-test('compaction: agrees with a naive model', async () => {
-  const numRuns = sized({ usual: 40, nightly: 100 });
+test.each([
+  { name: 'compaction', keepsHistory: false, usual: 40 },
+  { name: 'compaction of histories', keepsHistory: true, usual: 25 },
+])('$name: agrees with a naive model', async ({ keepsHistory, usual }) => {
+  const numRuns = sized({ usual, nightly: 100 });
   let checkedTwice = 0;
   await fc.assert(
     fc.property(fc.nat({ max: 1_000_000 }), steps, async (seed, each) => {
-      const run = await Run.start(seed);
-      await run.perform(each);
+      const run = await Run.start(seed, keepsHistory);
+      await run.perform(keepsHistory ? each.map(ofHistory) : each);
       if (run.isCheckedTwice) checkedTwice++;
     }),
     { numRuns },

@@ -1,5 +1,5 @@
 /** The configs of a fork or an undeleted topic. */
-import { listValue, RequestError } from '@moldau/base';
+import { listValue, RequestError, type TopicCompaction, topicCompaction } from '@moldau/base';
 import {
   type ClusterImage,
   configResourceKey,
@@ -13,7 +13,15 @@ import {
   topicsOfQueue,
 } from '@moldau/metadata';
 import type { TopicTemplate } from '@moldau/proto';
-import { configProblem, integerValue, TIERING, VALIDATION_CONFIGS } from '@moldau/settings';
+import {
+  configProblem,
+  integerValue,
+  KEY_INDEX_CONFIG,
+  keptValue,
+  keyIndexOf,
+  TIERING,
+  VALIDATION_CONFIGS,
+} from '@moldau/settings';
 import { portableConfigs } from './topic-maker.ts';
 
 /** The least time for which retention keeps the records of a topic after a fork, an undelete or a restore. */
@@ -73,22 +81,30 @@ export function changesValidation(given: ReadonlyMap<string, string>): boolean {
   return VALIDATION_CONFIGS.some(({ name }) => given.has(name));
 }
 
-/** Returns the configs for a new topic of this cluster, and the retention that follows from them. */
+/**
+ * Returns the configs for a new topic of this cluster, and the retention and compaction that follow from them.
+ *
+ * @throws RequestError
+ */
 export function configsFrom(
   image: ClusterImage,
   template: TopicTemplate,
   given: ReadonlyMap<string, string>,
-): { readonly configs: Map<string, string>; readonly retention: Retention; readonly isCompacted: boolean } {
+): { readonly configs: Map<string, string>; readonly retention: Retention; readonly compaction: TopicCompaction } {
   const byDefault = (name: string): string => topicConfigValue(image, '', name);
   const differing = [...template.cleanup].filter(([name, value]) => value !== byDefault(name));
   const configs = new Map([...differing, ...template.configs, ...given]);
   const inForce = (name: string): string => configs.get(name) ?? byDefault(name);
   const limit = (name: string): number =>
     listValue(inForce('cleanup.policy')).includes('delete') ? integerValue(inForce(name)) : -1;
-  const isCompacted = listValue(inForce('cleanup.policy')).includes('compact');
+  const keyIndex = keyIndexOf(template.configs.get(KEY_INDEX_CONFIG.name) ?? '');
+  if (keyIndexOf(keptValue('topic', KEY_INDEX_CONFIG.name, inForce(KEY_INDEX_CONFIG.name))) !== keyIndex) {
+    const message = `Topic ${template.name} has key.index=${keyIndex}, and a forked or undeleted topic keeps that, because its records were written under those rules. Leave that config out, or copy the records to a new topic.`;
+    throw new RequestError('INVALID_CONFIG', message);
+  }
   return {
     configs,
-    isCompacted,
+    compaction: topicCompaction(inForce),
     retention: { retentionMs: limit('retention.ms'), retentionBytes: limit('retention.bytes') },
   };
 }

@@ -11,7 +11,7 @@ import {
   ManifestEntry,
   TopicTemplate,
 } from '@moldau/proto';
-import { TIERING } from '@moldau/settings';
+import { KEY_INDEX_CONFIG, TIERING } from '@moldau/settings';
 import { DamagedBlob } from '../formats/bucket.ts';
 import { readClusterManifest } from '../formats/cluster-manifests.ts';
 import { DELETED_TOPIC_ENTRIES } from '../formats/manifest-entries.ts';
@@ -37,11 +37,12 @@ export async function keepForgottenTopics(coordinator: ActiveCoordinator): Promi
   const saved = counts.size === 0 ? [] : await savedTopics(context);
   const changes = [...counts].map(([tierId, partitionCount]) => {
     const topic = saved.find((each) => each.tierId === tierId);
+    const keyIndex = [...(topic?.configs ?? [])].filter(([name]) => name === KEY_INDEX_CONFIG.name);
     const template = TopicTemplate.create({
       name: topic?.name ?? `forgotten-${tierId}`,
       partitionCount,
       replicationFactor: Math.min(REPLICAS_MAX, countDomains([...image.brokers.values()])),
-      configs: new Map([[TIERING, 'true']]),
+      configs: new Map([[TIERING, 'true'], ...keyIndex]),
       cleanup: new Map([
         ['cleanup.policy', topic?.configs.get('cleanup.policy') ?? 'delete'],
         ['retention.ms', '-1'],

@@ -91,7 +91,7 @@ export class Compactions {
       await out.finish();
       for (const led of await commits.commit(changes, out.generation)) lost.delete(led);
       for (const [led, { isPartial, isTombstoneLeft }] of ended.filter(([each]) => !lost.has(each))) {
-        led.tombstones.compacted(led.partition.log.ageNowMs, isTombstoneLeft);
+        if (isTombstoneLeft !== undefined) led.tombstones.compacted(led.partition.log.ageNowMs, isTombstoneLeft);
         // Go on after the others have had their turn. Eviction and refills may be waiting for the rest.
         if (isPartial) this.#queue.add(led);
       }
@@ -117,10 +117,11 @@ export class Compactions {
     const [remote, nowMs] = [new RemoteLog(cache, led.manifest), log.ageNowMs];
     if (led.compaction === undefined) {
       const dirtyEnd = await compactionEnd(remote, compaction, { nowMs, ledMs: led.ledMs(ports.clock.nowMs()) });
-      const end = dirtyEnd ?? (led.areTombstonesDue ? remote.manifest.compactedEnd : undefined);
+      const { areTombstonesDue } = led;
+      const end = dirtyEnd ?? (areTombstonesDue ? remote.manifest.compactedEnd : undefined);
       if (end === undefined) return remote.manifest;
       if (!hasSameRecords(remote.manifest, led.manifest)) return undefined;
-      led.compaction = new RemoteCompaction(ports, remote, end);
+      led.compaction = new RemoteCompaction(ports, remote, end, { ...compaction, areTombstonesDue });
     }
     const [config, neededFrom] = [{ ...led.config, compaction }, led.partition.tombstonesNeededFrom()];
     const storesLossOffset = this.#context.storesLossOffset();

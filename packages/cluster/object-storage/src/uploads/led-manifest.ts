@@ -1,5 +1,5 @@
 import type { LeaderEpoch, Offset } from '@moldau/base';
-import { TombstoneExpiry } from '@moldau/log';
+import { hasNoCompactedTombstone, TombstoneExpiry } from '@moldau/log';
 import type { Partition, PartitionLeader } from '../broker-view.ts';
 import type { ManifestKey } from '../coordinator/coordinator-records.ts';
 import { continues, emptyAt, NEW_MANIFEST, type PartitionManifest, startingAt } from '../formats/partition-manifest.ts';
@@ -146,6 +146,8 @@ export class LedManifest {
     const { start, compactedEnd, newestMs } = this.manifest;
     const { config, ageNowMs } = this.partition.log;
     if (config.compaction === undefined || compactedEnd <= start) return false;
+    // The bucket keeps its tombstones anyway until the log has compacted them.
+    if (hasNoCompactedTombstone(config.compaction, this.partition.log.lineage)) return false;
     return this.tombstones.dueMs(config.compaction, newestMs) <= ageNowMs;
   }
 

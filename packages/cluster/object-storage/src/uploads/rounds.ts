@@ -79,11 +79,12 @@ export async function uploadRound(
       if (repacks) repackBytes -= Math.min(led.manifest.bytes, limits.extentBytes);
       const end = Math.min(led.uploadEnd, led.partition.log.damagedAt ?? Infinity);
       const task = { out, log: logOf(led), config: led.config, end, bytesMax, wallMs, sealsOnly, repacks };
-      const { queueGroups, isCompacted } = led.partition.config;
+      const { queueGroups, isCompacted, keyIndex, mirrorState } = led.partition.config;
       return upload(new RemoteLog(cache, led.manifest), {
         ...task,
         state: { log: led.partition.log, ledMs: led.ledMs(ports.clock.nowMs()) },
         dropsDuplicates: queueGroups.length > 0 && !isCompacted,
+        dropsConflicts: keyIndex !== 'none' && mirrorState === 'none',
         onDamage: (damage) => noteDamage(context, led, damage),
       });
     };

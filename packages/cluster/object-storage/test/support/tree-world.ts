@@ -166,7 +166,7 @@ export class TreeWorld {
     if (this.#compaction === undefined || this.#compaction.isDone) {
       const end = await compactionEnd(remote, config.compaction, { nowMs, ledMs: nowMs });
       if (end === undefined) return false;
-      this.#compaction = new RemoteCompaction(this.ports, remote, end);
+      this.#compaction = new RemoteCompaction(this.ports, remote, end, config.compaction);
     }
     const compaction = this.#compaction;
     await this.#commit((out) =>

@@ -2,7 +2,7 @@
  * Examines the partition manifests of a fork or an undelete before the new topic is created, to find what it would
  * lack.
  */
-import { type Offset, type PartitionId, Semaphore } from '@moldau/base';
+import { type Offset, type PartitionId, Semaphore, type TopicCompaction } from '@moldau/base';
 import { type CoordinatorContext, folderAccess } from '../../coordinator/coordinator-context.ts';
 import { TIER_LIMITS_DEFAULT } from '../../formats/limits.ts';
 import type { PartitionManifest } from '../../formats/partition-manifest.ts';
@@ -52,7 +52,7 @@ export interface Finding {
 export async function survey(
   context: CoordinatorContext,
   manifests: readonly PartitionManifest[],
-  { isCompacted, ...retention }: Retention & { readonly isCompacted: boolean },
+  { compaction, ...retention }: Retention & { readonly compaction: TopicCompaction },
 ): Promise<Finding[]> {
   const deadlineMs = context.clock.nowMs() + CHECKING_MS_MAX;
   const { roundBytes } = { ...TIER_LIMITS_DEFAULT, ...context.storage?.tuning };
@@ -70,7 +70,7 @@ export async function survey(
     if (hasEnded) return [];
     const remote = new RemoteLog(blobs, manifest);
     const isEmpty = !(await truncationKeeps(remote, manifest.start + 1));
-    const lacksKeys = !(await truncationKeeps(remote, compactionReach(manifest)));
+    const lacksKeys = !(await truncationKeeps(remote, compactionReach(manifest, compaction)));
     const isThorough = isSmall || partition < CHECKED_PARTITIONS_MIN || context.clock.nowMs() < deadlineMs;
     const dropsEarlier = await truncationDropsEarlier(remote, { isThorough });
     const isChecked = isThorough || (manifest.truncation?.end ?? manifest.truncation?.timeMs) === undefined;
@@ -80,7 +80,9 @@ export async function survey(
         lacksKeys,
         dropsEarlier,
         isEmpty,
-        isDamaged: isChecked ? await truncationMeetsDamage(remote, { isWhole: isCompacted && isSmall }) : undefined,
+        isDamaged: isChecked
+          ? await truncationMeetsDamage(remote, { isWhole: compaction !== 'none' && isSmall })
+          : undefined,
         expires: !isEmpty && (await retainedExtents(remote, task)).start > manifest.start,
       },
     ];
@@ -95,8 +97,9 @@ export async function survey(
 }
 
 /** Returns the offset below which compaction may have removed values in favour of later ones. */
-export function compactionReach({ wholeFrom, compactedEnd }: PartitionManifest): Offset {
-  return Math.max(wholeFrom, compactedEnd);
+export function compactionReach({ wholeFrom, compactedEnd }: PartitionManifest, compaction: TopicCompaction): Offset {
+  // Most compactions of a history remove nothing, and the others raise `wholeFrom`.
+  return compaction === 'history' ? wholeFrom : Math.max(wholeFrom, compactedEnd);
 }
 
 /** Returns a new cache for one request. @throws ObjectStoreError */

@@ -1,5 +1,5 @@
 /** Creates a topic from the records of an existing topic, of a deleted one, or of one in a restore point. */
-import { quoted, RequestError, randomUuid, type TopicId } from '@moldau/base';
+import { quoted, RequestError, randomUuid, type TopicId, topicCompaction } from '@moldau/base';
 import type { BrokerChannels } from '@moldau/coordinators';
 import {
   type ClusterImage,
@@ -10,6 +10,7 @@ import {
   type TopicImage,
   topicByName,
   topicConfig,
+  topicConfigValue,
 } from '@moldau/metadata';
 import {
   ForkTopicRequest,
@@ -145,11 +146,16 @@ export class Forks implements CoordinatorTask {
     const point = await openPoint(context, entry);
     const [then, now] = [topicByName(point.image, source), topicByName(this.#image, source)];
     const stored = then !== undefined && then.tierId === now?.tierId ? point.manifests.get(then.tierId) : undefined;
+    const compaction = topicCompaction((name) => topicConfigValue(point.image, source, name));
     const isIntact = (old: PartitionManifest, partition: number): boolean => {
       const manifest = this.#coordinator.state.manifests.get(
         manifestName({ tierId: now?.tierId ?? '', partition }),
       )?.manifest;
-      return manifest !== undefined && manifest.start <= old.start && compactionReach(manifest) <= compactionReach(old);
+      return (
+        manifest !== undefined &&
+        manifest.start <= old.start &&
+        compactionReach(manifest, compaction) <= compactionReach(old, compaction)
+      );
     };
     return {
       acls: { acls: point.image.acls.matching('topic', source) },
@@ -271,14 +277,14 @@ export class Forks implements CoordinatorTask {
     const { name, timeMs } = request;
     const { template, lostQueues } = withOwnQueues(this.#image, source.template, name);
     const { queues } = template;
-    const { configs, retention, isCompacted } = configsFrom(this.#image, template, request.configs);
+    const { configs, retention, compaction } = configsFrom(this.#image, template, request.configs);
     const leavesQueues = lostQueues.length > 0;
     const isChosen = [...source.template.cleanup.keys()].some((config) => request.configs.has(config));
     const truncatedManifests = (): PartitionManifest[] =>
       source.manifests().map((manifest) => withTruncation(manifest, { timeMs }));
     const surveyed = truncatedManifests();
     const retentionBytes = isChosen || leavesQueues ? retention.retentionBytes : -1;
-    const findings = await survey(context, surveyed, { ...retention, retentionBytes, isCompacted });
+    const findings = await survey(context, surveyed, { ...retention, retentionBytes, compaction });
     const [warnings, omissions] = [[...source.warnings], [...(source.omissions ?? [])]];
     if (findings.some(({ isDamaged }) => isDamaged) && !omissions.includes(DAMAGED)) omissions.push(DAMAGED);
     const unchecked = findings.filter(({ isDamaged }) => isDamaged === undefined).length;
@@ -301,8 +307,8 @@ export class Forks implements CoordinatorTask {
       omissions.push(...found.omissions);
     }
     const isPassed = (manifest: PartitionManifest, partition: number): boolean =>
-      compactionReach(manifest) >
-      (timeMs === undefined ? manifest.stableEnd : compactionReach(surveyed[partition] ?? manifest));
+      compactionReach(manifest, compaction) >
+      (timeMs === undefined ? manifest.stableEnd : compactionReach(surveyed[partition] ?? manifest, compaction));
     if (!source.isWhole && manifests.some(isPassed))
       throw tryAgain(request.source, 'its compaction has passed the offset at which the fork would end');
 

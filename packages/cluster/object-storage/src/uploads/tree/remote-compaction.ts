@@ -3,11 +3,13 @@ import {
   AbortedBatches,
   agesFromMs,
   type CompactionConfig,
+  type CompactionScope,
   cleanedBatch,
   EmptiedTransactions,
   enterKeys,
   KeyDigest,
   OffsetMap,
+  removesNothing,
   TombstoneGuard,
 } from '@moldau/log';
 import {
@@ -93,6 +95,7 @@ export async function compactionEnd(
  */
 export class RemoteCompaction {
   readonly #ports: CompactionPorts;
+  readonly #scope: CompactionScope;
   readonly #map: OffsetMap;
   readonly #guard: TombstoneGuard;
   #transactions = new EmptiedTransactions();
@@ -106,8 +109,9 @@ export class RemoteCompaction {
   #lossOffset: Offset = 0;
   #isTombstoneLeft = false;
 
-  constructor(ports: CompactionPorts, { manifest, blobs }: RemoteLog, end: Offset) {
+  constructor(ports: CompactionPorts, { manifest, blobs }: RemoteLog, end: Offset, scope: CompactionScope) {
     this.#ports = ports;
+    this.#scope = scope;
     this.#dirtyStart = Math.max(manifest.start, manifest.compactedEnd);
     this.#mappedEnd = this.#dirtyStart;
     this.#dueEnd = end;
@@ -123,8 +127,13 @@ export class RemoteCompaction {
     return this.#guard.uncompactable;
   }
 
-  get isTombstoneLeft(): boolean {
-    return this.#isTombstoneLeft;
+  /** Undefined if the compaction has not looked at the old records. */
+  get isTombstoneLeft(): boolean | undefined {
+    return this.#removesNothing ? undefined : this.#isTombstoneLeft;
+  }
+
+  get #removesNothing(): boolean {
+    return this.#mappedEnd >= this.#end && removesNothing(this.#map, this.#scope);
   }
 
   get isDone(): boolean {
@@ -139,6 +148,7 @@ export class RemoteCompaction {
   /** Runs the next step. Returns the manifest to commit, or the same manifest if nothing has changed. */
   async step(remote: RemoteLog, step: CompactionStep): Promise<PartitionManifest> {
     for await (const piece of this.#pieces(remote, this.#mappedEnd, step)) await this.#enter(remote, piece);
+    if (this.#removesNothing) this.#cleanedEnd = this.#end;
     const pieces: Piece[] = [];
     const retriable = retriableEnds(await remote.root());
     for await (const piece of this.#pieces(remote, this.#cleanedEnd, step))
@@ -172,7 +182,8 @@ export class RemoteCompaction {
     for await (const { batch, header } of this.#batches(piece, this.#mappedEnd)) {
       if (header.baseOffset >= this.#end) break;
       if (isControl(header) || aborted.has(header)) continue;
-      this.#end = (await enterKeys(this.#ports, this.#map, { batch, header, from: this.#dirtyStart })) ?? this.#end;
+      const entered = { batch, header, from: this.#dirtyStart };
+      this.#end = (await enterKeys(this.#ports, this.#map, this.#scope, entered)) ?? this.#end;
     }
     this.#mappedEnd = piece.end;
   }

@@ -29,6 +29,8 @@ interface UploadTask {
   readonly repacks: boolean;
   /** Set for a topic with declared queues and no compaction by key. The duplicate jobs that it drops were never in its log. */
   readonly dropsDuplicates?: boolean;
+  /** Set for a topic with `key.index`, unless it is a mirror's copy. The records that it drops for conflicts leave gaps too. */
+  readonly dropsConflicts?: boolean;
   /** What the bucket keeps besides the batches. */
   readonly state: { readonly log: Pick<PartitionLog, 'producerSnapshot' | 'ageNowMs'>; readonly ledMs: number };
   /** Called for damage that does not stop the upload. */
@@ -83,14 +85,20 @@ export async function upload(remote: RemoteLog, task: UploadTask): Promise<Parti
     ...scan.facts,
     root: await writeRoot(task.out, blobs, { entries, open: scan.open, producers }, earlier),
     bytes: manifest.bytes + newBytes,
-    // If the uploaded batches have gaps, assume that compaction has reached the log end. It is unknown how far an
-    // unfinished compaction got, or that of another replica. Otherwise use the log's compacted end, because manifests
-    // written at level 15 of `metadata.version` have recorded no gaps.
-    wholeFrom: Math.max(manifest.wholeFrom, hasGaps ? log.endOffset : log.compactedEnd),
+    wholeFrom: Math.max(manifest.wholeFrom, uploadedReach(task, hasGaps)),
     ...purgesWith(manifest, log, { base: manifest.end, end: scan.end }),
     ledMs: state.ledMs,
     packedMs: task.repacks || manifest.root === undefined ? wallMs : manifest.packedMs,
   };
+}
+
+/** Returns the offset below which compaction may have removed records from the uploaded batches. */
+function uploadedReach({ log, dropsConflicts }: UploadTask, hasGaps: boolean): Offset {
+  if (dropsConflicts) return hasGaps ? Math.min(log.lineage.supersedingEnd, log.endOffset) : 0;
+  // If the uploaded batches have gaps, assume that compaction has reached the log end. It is unknown how far an
+  // unfinished compaction got, or that of another replica. Otherwise use the log's compacted end, because manifests
+  // written at level 15 of `metadata.version` have recorded no gaps.
+  return hasGaps ? log.endOffset : log.compactedEnd;
 }
 
 /**

@@ -10,6 +10,8 @@ import { truncationKeeps, withTruncation } from '../../../src/uploads/tree/trunc
 import { COMPACTION, inWorld, type Row, type TreeWorld } from '../../support/tree-world.ts';
 
 const SEEDS = Array.from({ length: 8 }, (_, seed) => seed);
+/** The seeds whose topics keep histories. */
+const HISTORY_SEEDS = [11, 13, 17, 19];
 const STEPS = 300;
 
 /** All that was ever appended. */
@@ -18,53 +20,62 @@ interface Model {
   readonly transactions: { readonly rows: Row[]; marker: number; isAborted: boolean }[];
 }
 
-test.each(sampled(SEEDS, 3))('tree: a random history reads as a plain list of its records does, seed %i', (seed) => {
-  const random = new SimRandom(`model ${seed}`);
-  const below = (end: number): number => randomInteger(random, 0, end);
-  const limits = { pageEntries: 2 + below(3), extentBytes: 100 + below(900), cacheBytes: 8000 << below(6) };
-  return inWorld(
-    { ...limits, seed, mergeMs: 500, repackMs: 4000, holdMs: 50, mapBytes: 200 << below(4) },
-    async (world) => {
-      const { log } = world;
-      const model: Model = { rows: [], transactions: [] };
-      const compaction = seed % 2 === 0 ? undefined : COMPACTION;
-      world.config = {
-        compaction,
-        retentionMs: seed % 3 === 0 ? 8000 : -1,
-        retentionBytes: seed % 5 === 0 ? 5000 : -1,
-      };
-      for (let step = 0; step < STEPS; step++) {
-        world.nowMs += below(100);
-        const choice = below(100);
-        if (choice < 55) write(world, model, below);
-        else if (choice < 72) await world.upload({ bytesMax: 1 + below(2000), sealsOnly: below(4) === 0 });
-        else if (choice < 86) await (compaction && world.compact(1 + below(3000)));
-        else if (choice < 89) world.evict();
-        else if (choice < 91) log.beginEpoch(log.epochs.latest + 1);
-        else if (choice < 92)
-          world.manifest = startingAt(world.manifest, Math.min(world.manifest.start + below(30), log.endOffset));
-        else if (choice < 96) await retain(world);
-        else await compare(world, model, below);
-        log.advanceStartOffset(world.manifest.start);
-      }
-      await world.upload();
-      expect(world.manifest.end).toBe(log.endOffset);
-      while (compaction && (await world.compact()));
-      await compare(world, model, below);
-      expect(world.damages).toEqual([]);
-    },
-  );
-});
+test.each([...sampled(SEEDS, 3), ...sampled(HISTORY_SEEDS, 2)])(
+  'tree: a random history reads as a plain list of its records does, seed %i',
+  (seed) => {
+    const random = new SimRandom(`model ${seed}`);
+    const below = (end: number): number => randomInteger(random, 0, end);
+    const limits = { pageEntries: 2 + below(3), extentBytes: 100 + below(900), cacheBytes: 8000 << below(6) };
+    return inWorld(
+      { ...limits, seed, mergeMs: 500, repackMs: 4000, holdMs: 50, mapBytes: 200 << below(4) },
+      async (world) => {
+        const { log } = world;
+        const model: Model = { rows: [], transactions: [] };
+        const compaction = seed % 2 === 0 ? undefined : { ...COMPACTION, keepsHistory: HISTORY_SEEDS.includes(seed) };
+        world.config = {
+          compaction,
+          retentionMs: seed % 3 === 0 ? 8000 : -1,
+          retentionBytes: seed % 5 === 0 ? 5000 : -1,
+        };
+        for (let step = 0; step < STEPS; step++) {
+          world.nowMs += below(100);
+          const choice = below(100);
+          if (choice < 55) write(world, model, below);
+          else if (choice < 72) await world.upload({ bytesMax: 1 + below(2000), sealsOnly: below(4) === 0 });
+          else if (choice < 86) await (compaction && world.compact(1 + below(3000)));
+          else if (choice < 89) world.evict();
+          else if (choice < 91) log.beginEpoch(log.epochs.latest + 1);
+          else if (choice < 92)
+            world.manifest = startingAt(world.manifest, Math.min(world.manifest.start + below(30), log.endOffset));
+          else if (choice < 96) await retain(world);
+          else await compare(world, model, below);
+          log.advanceStartOffset(world.manifest.start);
+        }
+        await world.upload();
+        expect(world.manifest.end).toBe(log.endOffset);
+        while (compaction && (await world.compact()));
+        await compare(world, model, below);
+        expect(world.damages).toEqual([]);
+      },
+    );
+  },
+);
 
 function write(world: TreeWorld, { rows, transactions }: Model, below: (end: number) => number): void {
-  const producerId = Math.max(below(6) - 3, -1);
+  // A history has no transactions. Its tombstones are rare, so that some compactions find none.
+  const [producerId, recordsPerTombstone] = world.config.compaction?.keepsHistory
+    ? [-1, 12]
+    : [Math.max(below(6) - 3, -1), 5];
   const open = transactions.find((each) => each.marker === Infinity && each.rows[0]?.producerId === producerId);
   if (open !== undefined && below(2) === 0) {
     [open.marker, open.isAborted] = [world.log.endOffset, below(2) === 0];
     world.end(producerId, open.isAborted ? 'abort' : 'commit');
     return;
   }
-  const pairs = Array.from({ length: 1 + below(3) }, () => `k${below(60)}${below(5) === 0 ? '' : `=${below(1e6)}`}`);
+  const pairs = Array.from(
+    { length: 1 + below(3) },
+    () => `k${below(60)}${below(recordsPerTombstone) === 0 ? '' : `=${below(1e6)}`}`,
+  );
   const added = world.append(pairs, { producerId, timestampMs: world.nowMs + 500 - below(1000) });
   rows.push(...added);
   if (open !== undefined) open.rows.push(...added);
@@ -109,9 +120,10 @@ async function compare(world: TreeWorld, model: Model, below: (end: number) => n
   } else {
     const kept = new Set(read.map(({ offset }) => offset));
     expect(read).toEqual(committed.filter(({ offset }) => kept.has(offset)));
-    expect(table(read)).toEqual(table(committed));
+    const { keepsHistory = false } = world.config.compaction;
+    expect(live(read, keepsHistory)).toEqual(live(committed, keepsHistory));
     const clean = read.filter(({ offset }) => offset < compactedEnd);
-    expect(new Set(clean.map(({ key }) => key)).size).toBe(clean.length);
+    expect(current(clean, keepsHistory)).toEqual(clean);
   }
   if (below(3) === 0) await compareTruncations(world, model, below);
   const wanted = read[below(read.length + 1)];
@@ -178,6 +190,13 @@ async function compareTruncations(world: TreeWorld, model: Model, below: (end: n
   world.manifest = original;
 }
 
-function table(rows: readonly Row[]): Record<string, string | undefined> {
-  return Object.fromEntries(rows.map(({ key, value }) => [key, value ?? undefined]));
+/** Returns the rows that no later one supersedes. */
+function current(rows: readonly Row[], keepsHistory: boolean): Row[] {
+  const superseding = rows.filter(({ value }) => value === null || !keepsHistory);
+  const last = new Map(superseding.map(({ key, offset }) => [key, offset]));
+  return rows.filter(({ key, offset }) => offset >= (last.get(key) ?? -1));
+}
+
+function live(rows: readonly Row[], keepsHistory: boolean): Row[] {
+  return current(rows, keepsHistory).filter(({ value }) => value !== null);
 }

@@ -370,3 +370,16 @@ test('an extent is freed when the cache has dropped it and its last reader has f
     expect(slow.parts[0]?.length).toBe(0);
     expect((await read(0)).parts).toEqual(before[0]);
   }));
+
+test('tree: the compaction of a history without new tombstones reads only the new extents, and changes none', () =>
+  inWorld({}, async (world) => {
+    world.config = { ...world.config, compaction: { ...COMPACTION, keepsHistory: true } };
+    await world.fill(20);
+    await world.compact();
+    const old = world.manifest;
+    await world.fill(1);
+    const uploaded = world.manifest;
+    // One step with a budget for the new extent completes it.
+    await world.compact(uploaded.bytes - old.bytes);
+    expect(world.manifest).toEqual({ ...uploaded, compactedEnd: 21, wholeFrom: 0 });
+  }));
