@@ -1,7 +1,8 @@
-import { type ErrorCode, errorCodeFromNumber, listValue, NO_ERROR } from '@moldau/base';
+import { type ErrorCode, errorCodeFromNumber, listValue, NO_ERROR, topicCompaction } from '@moldau/base';
 import { type Client, type ConfigAlteration, type ConfigValue, MoldauError } from '@moldau/client';
 import { alterConfigs, askMetadata, partsOf } from '@moldau/client/parts';
 import type { MirrorLink } from '@moldau/proto';
+import { KEY_INDEX_CONFIG, keyIndexOf } from '@moldau/settings';
 import type { Call } from './call.ts';
 import { selectsTopic } from './link-scope.ts';
 import type { CopyPartition } from './mirror-calls.ts';
@@ -147,13 +148,18 @@ export function declaredQueues(topics: readonly ConfiguredTopic[]): string[] {
   return [...new Set(topics.flatMap((topic) => listValue(configOf(topic, 'queue.groups'))))];
 }
 
-/** Whether the cleaner removes records from the topic: replaced values, or finished jobs. */
+/** Whether the cleaner removes records from the topic: replaced or erased values, or finished jobs. */
 export function isCleaned(topic: ConfiguredTopic): boolean {
   return configOf(topic, 'queue.groups') !== '' || isCompacted(topic);
 }
 
 export function isCompacted(topic: ConfiguredTopic): boolean {
-  return listValue(configOf(topic, 'cleanup.policy')).includes('compact');
+  return topicCompaction((name) => configOf(topic, name)) !== 'none';
+}
+
+/** Whether both topics have the same `key.index`. Otherwise one would erase or serve the records of the other by the wrong rules. */
+export function hasSameKeyIndex({ original, copy }: Record<'original' | 'copy', ConfiguredTopic>): boolean {
+  return keyIndexOf(configOf(original, KEY_INDEX_CONFIG.name)) === keyIndexOf(configOf(copy, KEY_INDEX_CONFIG.name));
 }
 
 /** Whether the topic is in a Moldau cluster. Apache Kafka does not describe this config. */

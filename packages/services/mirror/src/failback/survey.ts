@@ -5,7 +5,7 @@ import { partitionKey } from '@moldau/client/parts';
 import type { MirrorLink } from '@moldau/proto';
 import { type Call, type Clusters, mapConcurrently } from '../cluster/call.ts';
 import { readRange } from '../cluster/read-range.ts';
-import { type ConfiguredTopic, isCleaned, withConfigs } from '../cluster/topics.ts';
+import { type ConfiguredTopic, hasSameKeyIndex, isCleaned, withConfigs } from '../cluster/topics.ts';
 import type { ComparedPartition } from '../compare/judgement.ts';
 import { hiddenFindings, offsetsText } from '../compare/side-findings.ts';
 import { compareSides, lacksLeader } from '../compare/sides.ts';
@@ -99,7 +99,11 @@ async function surveyTopic(
   call: Call,
 ): Promise<SurveyedTopic> {
   const { promoted, partitions } = pair;
-  const { point, topicId } = pair.original;
+  const { name, point, topicId } = pair.original;
+  if (!hasSameKeyIndex({ original: promoted, copy: pair.original })) {
+    const message = `topic ${name} has another key.index here than in the source, so it cannot become a copy, and nothing was removed. Export what you need with moldau consume, delete the topic here, and run failback again`;
+    throw new MoldauError('POLICY_VIOLATION', message);
+  }
   const endOffsets = await mapConcurrently(partitions, async ({ topic, partition, source, target }) => {
     if (source === undefined || target === undefined) return 0;
     const there = { topic, partition, topicId: promoted.topicId };

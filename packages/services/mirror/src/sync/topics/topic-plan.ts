@@ -1,12 +1,13 @@
 import type { NewTopicSpec, PartitionGrowth } from '@moldau/client';
 import type { MirrorLink, MirrorProblem } from '@moldau/proto';
-import { configDefinition, configProblem, keptValue } from '@moldau/settings';
+import { configDefinition, configProblem, KEY_INDEX_CONFIG, keptValue } from '@moldau/settings';
 import { unmoved } from '../../cluster/link-scope.ts';
 import {
   type ConfiguredTopic,
   configOf,
   type FailedTopic,
   failedText,
+  hasSameKeyIndex,
   inSource,
   isCopy,
   type Topic,
@@ -44,7 +45,7 @@ export interface TopicPlan {
   readonly configured: readonly (Topic & { readonly values: Readonly<Record<string, string | undefined>> })[];
   /** Topics that are not copied. The copy of a topic that the source has deleted or hides is kept. */
   readonly blocked: readonly (MirrorProblem & {
-    readonly why: 'taken' | 'too-many' | 'unlisted' | 'replaced' | 'failed';
+    readonly why: 'taken' | 'too-many' | 'unlisted' | 'replaced' | 'other-index' | 'failed';
   })[];
   /** Configs that are not copied as they are. */
   readonly problems: readonly MirrorProblem[];
@@ -111,16 +112,19 @@ const BLOCKED = {
     'the source has deleted the topic, or hides it from this user; the copy is kept. If the source still has the topic, allow this user to read it',
   replaced:
     'the source has deleted the topic and created it again; the copy may be all that is left of the old one. Export what you need with moldau consume, and only then delete the copy to mirror the new one',
+  'other-index':
+    'the copy has another key.index than the source, and that config never changes; upgrade all copiers, and delete the copy so that it is made anew',
 } as const;
 
 function findObstacle(
   link: MirrorLink,
-  original: Topic,
+  original: ConfiguredTopic,
   copy: ConfiguredTopic | undefined,
-): 'taken' | 'replaced' | undefined {
+): 'taken' | 'replaced' | 'other-index' | undefined {
   if (copy === undefined) return undefined;
   if (!isCopy(copy, link)) return 'taken';
-  return inSource(copy).topicId === original.topicId ? undefined : 'replaced';
+  if (inSource(copy).topicId !== original.topicId) return 'replaced';
+  return hasSameKeyIndex({ original, copy }) ? undefined : 'other-index';
 }
 
 export function isCopiedConfig(name: string): boolean {
@@ -133,6 +137,8 @@ function copiedConfigs({ configs }: ConfiguredTopic): { values: Record<string, s
   const differences: string[] = [];
   for (const { name, value, source } of configs.values()) {
     if (!isCopiedConfig(name) || (source !== 'topic' && !COPIED_DEFAULTS.has(name))) continue;
+    // A cluster below level 19 refuses even this value.
+    if (name === KEY_INDEX_CONFIG.name && value === KEY_INDEX_CONFIG.defaultValue) continue;
     const kept = keptValue('topic', name, value);
     const problem = configProblem('topic', name, kept);
     const taken = problem === undefined ? kept : nearestValue(name, kept);
