@@ -10407,9 +10407,11 @@ export interface ReplicaSummary {
   /** What a consumer with read_committed gets. Records of open transactions are left out. */
   readonly records: readonly RecordSummary[];
   readonly isTiered: boolean;
+  /** Whether only a tombstone supersedes the earlier records of its key (key.index=history). */
+  readonly keepsHistory: boolean;
 }
 export const ReplicaSummary: MessageCodec<ReplicaSummary> = messageCodec<ReplicaSummary>({
-  empty: () => ({ logStart: 0, lastStableOffset: 0, highWatermark: 0, compactableEnd: 0, nextOffset: 0, batchesChecksum: 0, hasGaps: false, records: [], isTiered: false }),
+  empty: () => ({ logStart: 0, lastStableOffset: 0, highWatermark: 0, compactableEnd: 0, nextOffset: 0, batchesChecksum: 0, hasGaps: false, records: [], isTiered: false, keepsHistory: false }),
   write(w, m) {
     if (m.logStart !== 0) int64Write(w.uint32(8), m.logStart);
     if (m.lastStableOffset !== 0) int64Write(w.uint32(16), m.lastStableOffset);
@@ -10420,6 +10422,7 @@ export const ReplicaSummary: MessageCodec<ReplicaSummary> = messageCodec<Replica
     if (m.hasGaps !== false) w.uint32(56).bool(m.hasGaps);
     for (const item of m.records) writeNested(w, 66, RecordSummary, item);
     if (m.isTiered !== false) w.uint32(72).bool(m.isTiered);
+    if (m.keepsHistory !== false) w.uint32(80).bool(m.keepsHistory);
   },
   read(r, end) {
     let logStart: number = 0;
@@ -10431,6 +10434,7 @@ export const ReplicaSummary: MessageCodec<ReplicaSummary> = messageCodec<Replica
     let hasGaps: boolean = false;
     const records: RecordSummary[] = [];
     let isTiered: boolean = false;
+    let keepsHistory: boolean = false;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -10461,11 +10465,14 @@ export const ReplicaSummary: MessageCodec<ReplicaSummary> = messageCodec<Replica
         case 72:
           isTiered = r.bool();
           break;
+        case 80:
+          keepsHistory = r.bool();
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { logStart, lastStableOffset, highWatermark, compactableEnd, nextOffset, batchesChecksum, hasGaps, records, isTiered };
+    return { logStart, lastStableOffset, highWatermark, compactableEnd, nextOffset, batchesChecksum, hasGaps, records, isTiered, keepsHistory };
   },
 });
 

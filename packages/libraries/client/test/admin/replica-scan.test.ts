@@ -37,9 +37,12 @@ class Model {
       const covered = this.#policy.includes('compact')
         ? replica.records.slice(0, this.#below(replica.records.length + 1))
         : [];
-      const last = new Map(covered.map((each) => [each.keyHash, each]));
+      const superseding = covered.filter((each) => each.isTombstone || !this.#policy.includes('history'));
+      const last = new Map(superseding.map((each) => [each.keyHash, each.offset]));
       const removed = new Set(
-        covered.filter((each) => last.get(each.keyHash) !== each || (each.isTombstone && this.#below(2) === 0)),
+        covered.filter(
+          (each) => each.offset < (last.get(each.keyHash) ?? -1) || (each.isTombstone && this.#below(2) === 0),
+        ),
       );
       replica.records = replica.records.filter(
         (each) => !removed.has(each) && !this.finished.has(each.offset) && each.offset >= replica.start,
@@ -64,6 +67,7 @@ class Model {
       highWatermark: this.end,
       lastStableOffset: Math.min(this.end, replica.stableMax),
       compactableEnd: this.#policy.includes('compact') ? this.end : 0,
+      keepsHistory: this.#policy.includes('history'),
       nextOffset,
       batchesChecksum: crc32c(utf8Encode(records.map(({ offset }) => offset).join())),
       hasGaps: records.length < nextOffset - fromOffset,
@@ -76,7 +80,7 @@ class Model {
   }
 }
 
-test.for(['compact', 'compact,delete', 'delete', 'queue'])(
+test.for(['compact', 'compact,delete', 'compacted history', 'delete', 'queue'])(
   'replica scan: healthy replicas agree while they change (%s)',
   async (policy) => {
     for (const seed of SEEDS) {
@@ -97,6 +101,20 @@ test('replica scan: each missed tombstone counts once, also when the keys need s
     }
     const { differences } = (await new ReplicaScan(model.readPages, 4).run()) ?? {};
     expect(differences, `seed ${seed}`).toMatchObject({ count: 12, groupOf: [0, 1, 0], examples: { length: 10 } });
+  }
+});
+
+test('replica scan: in a history, a missing earlier value and a missed tombstone count, unless the key is erased later', async () => {
+  for (const seed of SEEDS.slice(0, 30)) {
+    const model = new Model(seed, 'compacted history');
+    for (const key of [100, 101, 102, 103]) {
+      model.append(key);
+      model.append(key, { isTombstone: key % 2 === 0, lacking: 1 });
+      model.live(10);
+      model.append(key, { isTombstone: key >= 102 });
+    }
+    const { differences } = (await new ReplicaScan(model.readPages, 4).run()) ?? {};
+    expect(differences, `seed ${seed}`).toMatchObject({ count: 2, groupOf: [0, 1, 0] });
   }
 });
 

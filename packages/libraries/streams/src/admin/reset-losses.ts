@@ -1,3 +1,4 @@
+import { topicCompaction } from '@moldau/base';
 import type { AdminOptions, Client } from '@moldau/client';
 import type { Manifest } from '../runtime/manifest.ts';
 import { followUndeleted } from '../runtime/undeleted.ts';
@@ -49,8 +50,9 @@ export async function lossesOf(
     // A manifest of 0.3.0 has ids only for the sources of tables.
     if (!isJoined && !(isStream ?? topicId === undefined)) return undefined;
     const [configs] = await admin.describeConfigs([{ type: 'topic', name: topic }], options);
-    const policy = configs?.entries.find(({ name }) => name === 'cleanup.policy')?.value ?? '';
-    return policy.includes('compact') ? 'is compacted, so it may have only the last record of each key' : undefined;
+    // A history lacks only the records of erased keys, which a rebuilt store must not have either.
+    const compaction = topicCompaction((config) => configs?.entries.find(({ name }) => name === config)?.value);
+    return compaction === 'last' ? 'is compacted, so it may have only the last record of each key' : undefined;
   };
 
   const filled: Manifest['stores'][number][] = [];

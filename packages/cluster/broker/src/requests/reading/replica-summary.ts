@@ -72,7 +72,8 @@ export async function summarizeReplica(
   }
   checkInSync();
   const { nextOffset, batchesChecksum, hasGaps, records } = page;
-  return { ...offsetsOf(replica), nextOffset, batchesChecksum, hasGaps, records, isTiered: replica.tierId !== '' };
+  const kind = { isTiered: replica.tierId !== '', keepsHistory: replica.config.keyIndex === 'history' };
+  return { ...offsetsOf(replica), nextOffset, batchesChecksum, hasGaps, records, ...kind };
 }
 
 function logOffsets({ log }: Partition): Offsets {

@@ -32,6 +32,7 @@ export class ReplicaScan {
   /** The highest values that any replica has reported. */
   #logStart = 0;
   #compactableEnd = 0;
+  #keepsHistory = false;
 
   constructor(readPages: ReadPages, keysMax: number = SUSPECT_KEYS_MAX) {
     this.#readPages = readPages;
@@ -45,7 +46,7 @@ export class ReplicaScan {
     differences.add('open-transaction', open);
     const shares: KeyShare[] = open.length > 1 ? [{ modulus: 1, remainder: 0 }] : [];
     for (const share of shares) {
-      const suspects = new SuspectKeys(share, this.#keysMax);
+      const suspects = new SuspectKeys(share, { keysMax: this.#keysMax, keepsHistory: this.#keepsHistory });
       await this.#collect(endOffset, suspects, share.modulus === 1 ? differences : undefined);
       shares.push(...suspects.deferred);
       const differing = await this.#confirm(endOffset, suspects);
@@ -145,6 +146,7 @@ export class ReplicaScan {
     const pages = await this.#readPages(range, detail);
     this.#logStart = Math.max(this.#logStart, ...pages.map((each) => each.logStart));
     this.#compactableEnd = Math.max(this.#compactableEnd, ...pages.map((each) => each.compactableEnd));
+    this.#keepsHistory ||= pages.some((each) => each.keepsHistory);
     return pages;
   };
 }

@@ -1,4 +1,5 @@
-import { ByteReader, base64Decode, getOrCreate } from '@moldau/base';
+import { ByteReader, ByteWriter, base64Decode, crc32c, getOrCreate } from '@moldau/base';
+import type { RecordSummary } from '@moldau/proto';
 import { allAgree, type Row } from './differences.ts';
 
 /** The keys whose hashes leave this remainder. */
@@ -10,15 +11,25 @@ export interface KeyShare {
 /**
  * The keys of a compacted partition whose last record is not on all replicas, with each replica's last record. If they
  * are too many, half of them are left to another pass.
+ *
+ * In a history all values since a key's last tombstone count. So only a tombstone clears a key, and the checksum of a
+ * replica's last value also covers the earlier ones.
  */
 export class SuspectKeys {
   /** The shares that did not fit. */
   readonly deferred: KeyShare[] = [];
   readonly #rows = new Map<string, Row>();
+  /** In a history, each replica's last tombstone of the keys in `#rows`. */
+  readonly #tombstones = new Map<string, Row>();
   readonly #keysMax: number;
+  readonly #keepsHistory: boolean;
   #share: KeyShare;
 
-  constructor(share: KeyShare, keysMax: number) {
+  constructor(
+    share: KeyShare,
+    { keysMax, keepsHistory }: { readonly keysMax: number; readonly keepsHistory: boolean },
+  ) {
+    this.#keepsHistory = keepsHistory;
     this.#share = share;
     this.#keysMax = keysMax;
   }
@@ -47,7 +58,7 @@ export class SuspectKeys {
     for (const [keyHash, row] of this.#rows)
       this.#rows.set(
         keyHash,
-        row.map((each) => (each?.isTombstone ? each : undefined)),
+        row.map((each, index) => (each?.isTombstone ? each : this.#tombstones.get(keyHash)?.[index])),
       );
   }
 
@@ -55,13 +66,17 @@ export class SuspectKeys {
   update(row: Row): void {
     for (const [index, record] of row.entries()) {
       const last = record && this.#rows.get(record.keyHash);
-      if (record !== undefined && last !== undefined && record.offset > (last[index]?.offset ?? -1))
-        last[index] = record;
+      if (record === undefined || last === undefined || record.offset <= (last[index]?.offset ?? -1)) continue;
+      last[index] = this.#keepsHistory ? chained(last[index], record) : record;
+      if (this.#keepsHistory && record.isTombstone)
+        getOrCreate(this.#tombstones, record.keyHash, () => [])[index] = record;
     }
   }
 
+  /** Clears the keys whose earlier records this row supersedes. */
   forget(row: Row): void {
-    for (const record of row) if (record !== undefined) this.#rows.delete(record.keyHash);
+    for (const record of row)
+      if (record !== undefined && (record.isTombstone || !this.#keepsHistory)) this.#drop(record.keyHash);
   }
 
   /** Returns the values of the keys on which the replicas disagree. A deleted or expired value counts as none. */
@@ -82,6 +97,18 @@ export class SuspectKeys {
     const { modulus, remainder } = this.#share;
     this.#share = { modulus: 2 * modulus, remainder };
     this.deferred.push({ modulus: 2 * modulus, remainder: remainder + modulus });
-    for (const keyHash of this.#rows.keys()) if (!this.#covers(keyHash)) this.#rows.delete(keyHash);
+    for (const keyHash of this.#rows.keys()) if (!this.#covers(keyHash)) this.#drop(keyHash);
   }
+
+  #drop(keyHash: string): void {
+    this.#rows.delete(keyHash);
+    this.#tombstones.delete(keyHash);
+  }
+}
+
+/** Returns the next record of a history, with a checksum of all values since the last tombstone. */
+function chained(earlier: RecordSummary | undefined, record: RecordSummary): RecordSummary {
+  if (earlier === undefined || earlier.isTombstone || record.isTombstone) return record;
+  const bytes = new ByteWriter(16).int64(earlier.offset).uint32(earlier.checksum).uint32(record.checksum).finish();
+  return { ...record, checksum: crc32c(bytes) };
 }

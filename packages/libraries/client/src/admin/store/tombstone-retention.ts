@@ -1,3 +1,4 @@
+import { topicCompaction } from '@moldau/base';
 import { unlessWithheld } from '../../core/base/errors.ts';
 import type { BaseClient } from '../base-client.ts';
 
@@ -32,7 +33,7 @@ export class TombstoneRetention {
     try {
       const found = await unlessWithheld(this.#client.admin().describeConfigs([{ type: 'topic', name: this.#topic }]));
       const value = (config: string) => found?.[0]?.entries.find(({ name }) => name === config)?.value;
-      const isCompacted = value('cleanup.policy')?.includes('compact') ?? true;
+      const isCompacted = value('cleanup.policy') === undefined || topicCompaction(value) !== 'none';
       const ms = isCompacted ? Number(value('delete.retention.ms') ?? DEFAULT_MS) : Infinity;
       this.#known = { ms, atMs: this.#client.ports.clock.wallMs() };
     } finally {

@@ -1,4 +1,4 @@
-import { withoutUnit } from '@moldau/base';
+import { topicCompaction, withoutUnit } from '@moldau/base';
 import type { Admin } from '../../admin/admin.ts';
 import { MoldauError, unlessError, unlessWithheld } from '../../core/base/errors.ts';
 import type { LibraryPorts } from '../../core/ports/ports.ts';
@@ -50,7 +50,7 @@ export class TopicLimits {
         }),
       ),
       partitionCount: partitions,
-      isCompacted: configs?.['cleanup.policy']?.includes('compact') ?? false,
+      isCompacted: topicCompaction((name) => configs?.[name]) !== 'none',
     };
   }
 
@@ -111,7 +111,7 @@ export class TopicLimits {
     return {
       batchBytesMax: Number(configOf('max.message.bytes') ?? this.#limits.batchBytesMax),
       partitionCount: found.partitions.length,
-      isCompacted: configOf('cleanup.policy')?.includes('compact') ?? this.#limits.isCompacted,
+      isCompacted: configs === undefined ? this.#limits.isCompacted : topicCompaction(configOf) !== 'none',
     };
   }
 }

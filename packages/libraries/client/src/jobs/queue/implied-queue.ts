@@ -1,6 +1,6 @@
 /** The queue that a worker on a topic implies with its options (docs/design/queues.md#declarations). */
 
-import { type AbortSignalLike, topicNameProblem } from '@moldau/base';
+import { type AbortSignalLike, topicCompaction, topicNameProblem } from '@moldau/base';
 import type { QueueDeclaration } from '../../admin/queues/queue-types.ts';
 import { MoldauError } from '../../core/base/errors.ts';
 import { bytes } from '../../core/records/codec.ts';
@@ -86,7 +86,7 @@ async function configureGroup(
 
 /** Refuses a topic that can delete a job which waits. Only a declared queue makes retention wait. @throws MoldauError */
 function checkKeepsJobs(topic: string, ofTopic: Configs): void {
-  if (ofTopic['cleanup.policy']?.includes('compact'))
+  if (topicCompaction((name) => ofTopic[name]) !== 'none')
     throw new MoldauError('INVALID_CONFIG', `compaction would remove jobs that wait: read ${topic} with a consumer`);
   const limits = ['retention.ms', 'retention.bytes'].filter((name) => Number(ofTopic[name]) >= 0);
   if (limits.length === 0) return;

@@ -2,7 +2,7 @@
 
 import { setTimeout as sleep } from 'node:timers/promises';
 import { type Call, topicsOf } from '@moldau/admin-plans';
-import { listValue } from '@moldau/base';
+import { listValue, topicCompaction } from '@moldau/base';
 import type { Admin, GroupDescription, QueueDescription } from '@moldau/client';
 import { unlessError } from '@moldau/client/parts';
 import { obeysAddresses, resentGroupOf } from '@moldau/records';
@@ -31,7 +31,7 @@ interface OtherReaders {
 export interface LetterTarget {
   /** The declared ones. Without the right to the configs, those that the caller may describe. */
   readonly queues: readonly string[];
-  /** undefined if the caller may not know. */
+  /** Whether a letter becomes the state of its key, also in a history. undefined if the caller may not know. */
   readonly isCompacted: boolean | undefined;
 }
 
@@ -39,8 +39,8 @@ export interface LetterTarget {
 export async function describeTarget(admin: Admin, topic: string, call: Call): Promise<LetterTarget> {
   const [configs] = await readableConfigs(admin, [topic], call);
   if (configs !== undefined) {
-    const list = (setting: string) => listValue(configs.entries.find(({ name }) => name === setting)?.value ?? '');
-    return { queues: list('queue.groups'), isCompacted: list('cleanup.policy').includes('compact') };
+    const configOf = (setting: string) => configs.entries.find(({ name }) => name === setting)?.value;
+    return { queues: listValue(configOf('queue.groups') ?? ''), isCompacted: topicCompaction(configOf) !== 'none' };
   }
   const all = (await unlessError('UNSUPPORTED_VERSION', admin.describeQueues('all', call))) ?? [];
   const queues = all.filter(({ declaredTopics }) => declaredTopics.includes(topic)).map(({ groupId }) => groupId);
