@@ -6,7 +6,7 @@ import type { ConfiguredTopic } from '../src/cluster/topics.ts';
 import { PartitionLag } from '../src/compare/partition-lag.ts';
 import { continuesCopy } from '../src/history/same-batch.ts';
 import { fenceAcl, limitedGrants, mirroredAcls, wantedAcls } from '../src/sync/rights/acl-plan.ts';
-import { PARTITIONS_MAX, planTopics } from '../src/sync/topics/topic-plan.ts';
+import { copyConfigs, PARTITIONS_MAX, planTopics } from '../src/sync/topics/topic-plan.ts';
 
 const LAST: BatchHeader = {
   ...{ baseOffset: 10, lastOffsetDelta: 4, recordCount: 5, crc: 1, attributes: 0, sizeBytes: 100, leaderEpoch: 0 },
@@ -84,14 +84,28 @@ test.each<[Partial<Acl>, boolean]>([
   expect(limitedGrants([grant], [{ ...grant, permission: 'deny', ...fields }])).toEqual(limits ? [grant] : []);
 });
 
+function topic(name: string, partitionCount: number, values: Record<string, string> = {}): ConfiguredTopic {
+  const entry = { source: 'topic', type: '', documentation: '', readOnly: false };
+  const configs = new Map(Object.entries(values).map(([key, value]) => [key, { ...entry, name: key, value }]));
+  return { name, topicId: `id-${name}`, partitionCount, configs };
+}
+
+test.each([
+  ['history', 'none', ['other-index']],
+  ['none', 'history', ['other-index']],
+  ['history', 'last', ['other-index']],
+  ['last', 'last', []],
+])('topic plan: an original with key.index=%s and a copy with %s are blocked by %j', (ofOriginal, ofCopy, whys) => {
+  const source = [topic('a', 1, { 'key.index': ofOriginal })];
+  const target = [topic('a', 1, { 'key.index': ofCopy, ...copyConfigs('dr', 'id-a') })];
+  const { blocked, configured } = planTopics(MirrorLink.create({ name: 'dr' }), { source, target });
+  expect([blocked.map(({ why }) => why), configured]).toEqual([whys, []]);
+});
+
 test('topic plan: limits or leaves out what the target would reject', () => {
-  const topic = (name: string, partitionCount: number, values: Record<string, string> = {}): ConfiguredTopic => {
-    const entry = { source: 'topic', type: '', documentation: '', readOnly: false };
-    const configs = new Map(Object.entries(values).map(([key, value]) => [key, { ...entry, name: key, value }]));
-    return { name, topicId: `id-${name}`, partitionCount, configs };
-  };
   const values = {
     'segment.ms': '5',
+    'key.index': 'none',
     'max.message.bytes': '2000000000',
     'compression.type': 'brotli',
     'remote.storage.enable': 'true',
