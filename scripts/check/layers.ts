@@ -338,8 +338,9 @@ export const FOLDERS: Readonly<Record<string, Readonly<Record<string, readonly s
     keys: ['core/**'],
 
     'jobs/outbox': [...BELOW_JOBS, 'jobs/queue', 'jobs/sending'],
-    'jobs/queue': [...BELOW_JOBS, 'jobs/worker', 'jobs/schedules', 'jobs/sending'],
-    'jobs/worker': [...BELOW_JOBS, 'jobs/schedules', 'jobs/sending'],
+    'jobs/queue': [...BELOW_JOBS, 'jobs/worker', 'jobs/requests', 'jobs/schedules', 'jobs/sending'],
+    'jobs/worker': [...BELOW_JOBS, 'jobs/requests', 'jobs/schedules', 'jobs/sending'],
+    'jobs/requests': BELOW_JOBS,
     'jobs/sending': BELOW_JOBS,
     'jobs/schedules': BELOW_JOBS,
     jobs: [],

@@ -54,7 +54,7 @@ function logIn(username: string) {
 }
 
 const queueOf = (name: string, rules: QueueRules = {}) =>
-  defineQueue(name, { value: z.object({ to: z.string() }), ...RULES, ...rules });
+  defineQueue(name, { value: z.object({ to: z.string() }), result: z.string(), ...RULES, ...rules });
 
 /** Does all that a sender and a worker do. */
 async function useQueue(name: string, first: 'sender' | 'worker'): Promise<void> {
@@ -67,8 +67,10 @@ async function useQueue(name: string, first: 'sender' | 'worker'): Promise<void>
   const worker = mailer.worker(declared, {}, ({ value }) => {
     ran.push(value.to);
     if (value.to === 'nobody') throw new Error('no such address');
+    return `sent to ${value.to}`;
   });
   await worker.ready;
+  expect(await queue.request({ to: 'cy' })).toBe('sent to cy');
   const failing = await queue.send({ to: 'nobody' });
   await queue.send({ to: 'bob' }, { id: 'later', delay: '1h' });
   await queue.cancel('later');

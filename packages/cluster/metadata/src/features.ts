@@ -39,6 +39,11 @@ export function allowsSealedSettings(features: ReadonlyMap<string, number>): boo
   return (features.get(METADATA_VERSION) ?? 0) >= RELEASE_0_4_LEVEL;
 }
 
+/** Whether the state of a queue may tell which jobs have expired, and how many. */
+export function allowsExpiredJobs(features: ReadonlyMap<string, number>): boolean {
+  return (features.get(METADATA_VERSION) ?? 0) >= RELEASE_0_4_LEVEL;
+}
+
 /** Whether a log may store how far it has dropped records that consumers need. */
 export function allowsLossOffset(features: ReadonlyMap<string, number>): boolean {
   return (features.get(METADATA_VERSION) ?? 0) >= RELEASE_0_4_LEVEL;

@@ -6,11 +6,15 @@ import type { ShareFates } from '@moldau/proto';
 /** Ranges that neither overlap nor touch, as their bounds in order: first, end, first, end. */
 type Bounds = readonly Offset[];
 
+/** The ends of a job other than success. The stored fates have a list for each. */
+export type ListedFate = 'failed' | 'cancelled' | 'expired';
+
 /** Returns how a finished job has ended; `finished` if that is not known. */
-export function fateAt(fates: ShareFates | undefined, offset: Offset): 'done' | 'failed' | 'cancelled' | 'finished' {
+export function fateAt(fates: ShareFates | undefined, offset: Offset): ListedFate | 'done' | 'finished' {
   if (fates === undefined) return 'finished';
   if (countUpTo(fates.failed, offset) % 2 === 1) return 'failed';
   if (countUpTo(fates.cancelled, offset) % 2 === 1) return 'cancelled';
+  if (countUpTo(fates.expired, offset) % 2 === 1) return 'expired';
   return offset >= fates.knownFrom ? 'done' : 'finished';
 }
 
@@ -23,6 +27,7 @@ export function mergedFates(before: ShareFates | undefined, later: ShareFates | 
     ...later,
     failed: unionOfRanges(kept(before.failed), later.failed),
     cancelled: unionOfRanges(kept(before.cancelled), later.cancelled),
+    expired: unionOfRanges(kept(before.expired), later.expired),
   };
 }
 
@@ -36,13 +41,14 @@ export function fatesBelow(fates: ShareFates | undefined, end: Offset): ShareFat
       notedMs: fates.notedMs,
       failed: below(fates.failed, end),
       cancelled: below(fates.cancelled, end),
+      expired: below(fates.expired, end),
     }
   );
 }
 
-/** Whether both lists are ranges in order. */
-export function areFatesValid({ failed, cancelled }: ShareFates): boolean {
-  return [failed, cancelled].every(
+/** Whether all lists are ranges in order. */
+export function areFatesValid({ failed, cancelled, expired }: ShareFates): boolean {
+  return [failed, cancelled, expired].every(
     (bounds) => bounds.length % 2 === 0 && bounds.every((bound, at) => bound > (bounds[at - 1] ?? -1)),
   );
 }

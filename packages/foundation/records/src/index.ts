@@ -79,9 +79,12 @@ export {
 export { DELIVER_AFTER, DELIVER_AT, parseDeliverAfter, parseDeliverAt } from './delay-headers.ts';
 export {
   JOB_COPY_HEADERS,
+  JOB_ERROR,
+  JOB_EXPIRES,
   JOB_FIRST_ID,
   JOB_GROUP,
   JOB_ID,
+  JOB_REPLY,
   JOB_RESENT,
   JOB_SCHEDULE,
   JOB_STAMP,

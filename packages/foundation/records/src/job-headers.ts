@@ -1,7 +1,7 @@
 import { DELIVER_AFTER, DELIVER_AT } from './delay-headers.ts';
 import type { RecordHeader } from './record.ts';
 
-// The headers of jobs, which brokers read. Their values are UTF-8.
+// The headers of jobs, which brokers and workers read. Their values are UTF-8.
 
 /** The id of a job. A topic with declared queues drops a second job with the same id and {@link JOB_GROUP}. */
 export const JOB_ID = '__job.id';
@@ -16,6 +16,12 @@ export const JOB_RESENT = '__job.resent';
 export const JOB_STAMP = '__job.stamp';
 /** In a dead letter and in the job that is resent from it: the default id of the first job, a space, and a hash. */
 export const JOB_FIRST_ID = '__job.first.id';
+/** Unix time of the brokers, as ms in decimal digits, from which workers do not run the job. */
+export const JOB_EXPIRES = '__job.expires';
+/** Where the sender awaits the job's result: a partition of the topic `QUEUE.replies`, a space, and the key of the reply. */
+export const JOB_REPLY = '__job.reply';
+/** In a reply that has no result: the code of the error. The value of the reply is then its message. */
+export const JOB_ERROR = '__job.error';
 /** A header that each dead letter has. */
 export const LETTER_ORIGIN = '__dlq.errors.topic';
 /** The headers that exempt a record from the check of its id: it is a resent job or a dead letter. */

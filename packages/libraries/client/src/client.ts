@@ -73,6 +73,7 @@ import { Queue } from './jobs/queue/queue.ts';
 import { QUEUE_WORKER_OPTIONS, type QueueJob, type QueueWorkerOptions } from './jobs/queue/queue-options.ts';
 import { ensureQueue, type QueueParts, queuesUnsupported, workerSetup } from './jobs/queue/queue-setup.ts';
 import { Schedules, type SchedulesContext } from './jobs/queue/schedules.ts';
+import { ClusterClock } from './jobs/requests/cluster-clock.ts';
 import { ScheduleStore } from './jobs/schedules/schedule-store.ts';
 import { DelaySupport } from './jobs/sending/delay-support.ts';
 import { JobHook, type JobHookParts } from './jobs/sending/job-hook.ts';
@@ -158,6 +159,7 @@ export class Client {
   readonly #producers = new BusyProducers();
   readonly #pools: ProducerPools;
   readonly #hookParts: JobHookParts;
+  readonly #clusterClock: ClusterClock;
   readonly #admin: Admin;
   readonly #registrations: Registrations | undefined;
   readonly #keyAccess: KeyAccess;
@@ -242,6 +244,7 @@ export class Client {
     };
     if (options.onFailover !== undefined) this.onFailover(options.onFailover);
     registerParts(this, this.#source);
+    this.#clusterClock = new ClusterClock(this.#source);
     this.#admin = new Admin(this.#source);
     this.#registrations = ports.registry && new Registrations(ports.registry, ports.logger);
     this.#keyAccess = new KeyAccess({
@@ -336,21 +339,21 @@ export class Client {
     options: TypedWorkerOptions,
     handler: (job: RunningJob<KeyOf<T>, ValueOf<T>>) => unknown,
   ): Worker<KeyOf<T>, ValueOf<T>>;
-  worker<Key, Value>(
-    queue: DeclaredQueue<unknown, Key, unknown, Value>,
+  worker<Key, Value, Result = unknown>(
+    queue: DeclaredQueue<unknown, Key, unknown, Value, Result, unknown>,
     options: QueueWorkerOptions,
-    handler: (job: QueueJob<Key, Value>) => unknown,
+    handler: (job: QueueJob<Key, Value>) => NoInfer<Result | PromiseLike<Result>>,
   ): Worker<Key, Value>;
-  worker<K = Uint8Array, V = Uint8Array, Key = unknown, Value = unknown, OfQueue = unknown>(
+  worker<K = Uint8Array, V = Uint8Array, Key = unknown, Value = unknown, OfQueue = unknown, Result = unknown>(
     topic: ByTopic<
       OfQueue,
       ByTopic<Value, string, DeclaredTopic<unknown, Key, unknown, Value>>,
-      DeclaredQueue<unknown, Key, unknown, OfQueue>
+      DeclaredQueue<unknown, Key, unknown, OfQueue, Result, unknown>
     >,
     options: ByTopic<OfQueue, ByTopic<Value, WorkerOptions<K, V>, TypedWorkerOptions>, QueueWorkerOptions>,
     handler: (
       job: ByTopic<OfQueue, ByTopic<Value, Job<K, V>, Job<Key, Value>>, NoInfer<QueueJob<Key, OfQueue>>>,
-    ) => unknown,
+    ) => NoInfer<Result | PromiseLike<Result>>,
   ): ByTopic<Value, Worker<K, V>, Worker<Key, Value>>;
   worker(
     topic: string | DeclaredTopic | DeclaredQueue,
@@ -372,6 +375,7 @@ export class Client {
       onClosed,
       setup: impliedSetup(this.#queueParts, name, options),
       isDefinedQueue: false,
+      serving: { clusterClock: this.#clusterClock, replies: undefined },
     });
     this.#shutdown.workers.add(worker);
     return worker;
@@ -392,6 +396,10 @@ export class Client {
       onClosed: () => this.#shutdown.workers.delete(worker),
       setup: workerSetup(parts, queue),
       isDefinedQueue: true,
+      serving: {
+        clusterClock: this.#clusterClock,
+        replies: queue.replies && { topic: queue.replies, producer: this.producer() },
+      },
     });
     this.#shutdown.workers.add(worker);
     return worker;
@@ -402,9 +410,9 @@ export class Client {
    *
    * @throws MoldauError INVALID_ARGUMENT, UNSUPPORTED_VERSION with `kafka://` addresses, CLOSED
    */
-  queue<Key, Value, ReadKey, ReadValue>(
-    declared: DeclaredQueue<Key, ReadKey, Value, ReadValue>,
-  ): Queue<Key, Value, ReadKey, ReadValue>;
+  queue<Key, Value, ReadKey, ReadValue, Result = unknown>(
+    declared: DeclaredQueue<Key, ReadKey, Value, ReadValue, unknown, Result>,
+  ): Queue<Key, Value, ReadKey, ReadValue, Result>;
   queue(declared: DeclaredQueue): Queue<unknown, unknown> {
     this.#throwIfClosed();
     const open = this.#queues.get(declared);
@@ -418,6 +426,8 @@ export class Client {
         schedules: this.#schedulesContext(declared.name),
         hook: new JobHook(this.#hookParts, {}),
         pools: this.#pools,
+        client: this,
+        clusterClock: this.#clusterClock,
         onClosed,
       },
       declared,

@@ -131,10 +131,16 @@ export {
 export { ValidationError, type ValidationIssue } from './core/typed/validation.ts';
 export type { SqlTransaction } from './jobs/outbox/insert-event.ts';
 export { Outbox, type OutboxOptions } from './jobs/outbox/outbox.ts';
-export { type DeclaredQueue, defineQueue, type QueueDefinition, type QueueRules } from './jobs/queue/declared-queue.ts';
+export {
+  type DeclaredQueue,
+  defineQueue,
+  type QueueDefinition,
+  type QueueResult,
+  type QueueRules,
+} from './jobs/queue/declared-queue.ts';
 export type { QueuedJob, QueuedJobPage } from './jobs/queue/listed-jobs.ts';
 export { Queue } from './jobs/queue/queue.ts';
-export type { JobOptions, QueueJob, QueueWorkerOptions, SentJob } from './jobs/queue/queue-options.ts';
+export type { JobOptions, QueueJob, QueueWorkerOptions, RequestOptions, SentJob } from './jobs/queue/queue-options.ts';
 export type { QueueSchedules, Schedules } from './jobs/queue/schedules.ts';
 export type * from './jobs/schedules/schedule-types.ts';
 export { Worker, type WorkerHealth } from './jobs/worker/worker.ts';

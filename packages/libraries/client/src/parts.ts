@@ -45,4 +45,5 @@ export {
   outboxTable,
   outboxTableProblem,
 } from './jobs/outbox/outbox-table.ts';
+export { replyTopicOf } from './jobs/requests/reply-topic.ts';
 export { checkScheduleTopic } from './jobs/schedules/schedule-log.ts';

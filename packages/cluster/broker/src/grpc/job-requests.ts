@@ -8,7 +8,7 @@ import {
   unaryHandler,
 } from '@moldau/base';
 import { coordinatorKey, type SharePartitionKey } from '@moldau/coordinators';
-import { topicById } from '@moldau/metadata';
+import { allowsExpiredJobs, topicById } from '@moldau/metadata';
 import {
   type AlterJobRequest,
   AlterJobResponse,
@@ -26,6 +26,7 @@ const LISTED_JOBS_MAX = 1000;
 const REQUEST_ID_LENGTH_MAX = 64;
 /** The changes whose answers are kept for retries, and the characters of their names. */
 const REMEMBERED = { entriesMax: 10_000, sizeMax: 2_000_000 };
+const ACTIONS = { cancel: 'cancelJob', expire: 'cancelJob', run: 'runJob' } as const;
 
 /** Handlers that list the jobs of a share group, and cancel or run one. */
 export function jobHandlers({ authorizer, requests }: Services, share: Queues): RpcHandler[] {
@@ -65,7 +66,7 @@ export function jobHandlers({ authorizer, requests }: Services, share: Queues): 
         throw new RequestError('INVALID_REQUEST', message);
       }
       const access = authorizer.admit(call);
-      admit(access, `${change}Job`, request);
+      admit(access, ACTIONS[change], request);
       // Without the earlier answer, the retry of a cancellation would find its job finished.
       const name = `${requestId} ${change} ${offset} ${coordinatorKey(request)}`;
       const answer = answers.get(name) ?? alter({ requests, share, access }, { ...request, change });
@@ -80,21 +81,22 @@ export function jobHandlers({ authorizer, requests }: Services, share: Queues): 
 /** Makes the change, and audits it. */
 async function alter(
   { requests, share, access }: { readonly requests: RequestContext; readonly share: Queues; readonly access: Access },
-  { groupId, topicId, partition, offset, change }: AlterJobRequest & { readonly change: 'cancel' | 'run' },
+  { groupId, topicId, partition, offset, change }: AlterJobRequest & { readonly change: keyof typeof ACTIONS },
 ): Promise<AlterJobResponse> {
   const key = { groupId, topicId, partition };
   const topic = topicById(requests.image(), topicId)?.name ?? shortened(topicId);
   const resource = `job @${partition}:${offset} of group ${shortened(groupId)} in topic ${topic}`;
   try {
-    const result = await share.alterJob(key, access, offset, change);
-    access.changed(`${change}Job`, resource, result.outcome === 'changed' ? undefined : 'INVALID_RECORD_STATE');
+    const action = change === 'expire' && !allowsExpiredJobs(requests.image().features) ? 'cancel' : change;
+    const result = await share.alterJob(key, access, offset, action);
+    access.changed(ACTIONS[change], resource, result.outcome === 'changed' ? undefined : 'INVALID_RECORD_STATE');
     return AlterJobResponse.create({
       ...result,
       freesIds: share.freesIds(key),
     });
   } catch (error) {
     if (!(error instanceof RequestError)) throw error;
-    access.changed(`${change}Job`, resource, error.code);
+    access.changed(ACTIONS[change], resource, error.code);
     return AlterJobResponse.create(errorFields(requests, error, key));
   }
 }

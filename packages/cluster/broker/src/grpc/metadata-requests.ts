@@ -1,6 +1,7 @@
 import { checkCount, enforce, errorNumber, RequestError, type RpcHandler, unaryHandler } from '@moldau/base';
 import {
   allowsDeclaredUsers,
+  allowsExpiredJobs,
   type ClusterImage,
   isCordoned,
   isReplicaOffline,
@@ -45,6 +46,7 @@ export function metadataHandlers(services: Services): RpcHandler[] {
         restoreId: image.restoreId,
         // A worker of 0.3.0 would otherwise make the jobs of schedules itself.
         makesTicks: true,
+        wallMs: allowsExpiredJobs(image.features) ? Math.round(requests.clock.wallMs()) : undefined,
         controllerId: link.active?.nodeId ?? -1,
         brokers: brokerInfos(image),
         topics: brokersOnly ? [] : topicInfos(image, authorizer.admit(call), topics),

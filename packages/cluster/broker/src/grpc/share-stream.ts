@@ -13,6 +13,7 @@ import {
   streamHandler,
 } from '@moldau/base';
 import { DELIVERY_COUNT_MAX, type SharePartitionKey } from '@moldau/coordinators';
+import { allowsExpiredJobs } from '@moldau/metadata';
 import {
   type ShareAcknowledgement,
   ShareApiService,
@@ -335,9 +336,9 @@ class ShareStream implements RpcStreamEvents<ShareRequest>, TurnTask {
   }
 
   #acknowledge(request: ShareAcknowledgement): void {
-    const { correlation, subscription: number, firstOffset: first, endOffset: end, outcome, delayMs } = request;
+    const { correlation, subscription: number, firstOffset: first, endOffset: end, delayMs } = request;
     const subscription = this.#subscriptions.get(number);
-    const type: AcknowledgeType | 'unspecified' = outcome === 'release' && request.isHandedBack ? 'handBack' : outcome;
+    const type = this.#typeOf(request);
     if (subscription === undefined || type === 'unspecified' || delayMs < 0 || delayMs > DELAY_MS_MAX) {
       this.#answer(correlation, 'INVALID_REQUEST');
       return;
@@ -357,6 +358,11 @@ class ShareStream implements RpcStreamEvents<ShareRequest>, TurnTask {
     else if (claimant === undefined || !isOneDelivery) answer = Promise.resolve('INVALID_REQUEST');
     else answer = led.claim({ memberId, claimant, epoch }, acknowledgement, error);
     answer.then((code) => this.#answer(correlation, code)).catch(this.#context.stopProcess);
+  }
+
+  #typeOf({ outcome, isHandedBack, isExpired }: ShareAcknowledgement): AcknowledgeType | 'unspecified' {
+    if (outcome === 'accept' && isExpired && allowsExpiredJobs(this.#context.image().features)) return 'expire';
+    return outcome === 'release' && isHandedBack ? 'handBack' : outcome;
   }
 
   #answer(correlation: number, error: ErrorCode | undefined): void {

@@ -33,6 +33,7 @@ import type { StateBatch, StoredState } from './state-batch.ts';
 // Tag 4 of a snapshot has the epochs of its leader's log, each as i32 epoch and i64 start offset.
 // The key of an update's later part begins with i16 2, and ends with the number of that part as u8.
 // Tag 9 of a snapshot is its `firstPartitionCount` as i32.
+// Tag 10 of both values is the total of expired records as i64.
 // Tag 8 of a batch has the bytes of its `retryList`.
 // Tag 5 of both values is the Protobuf message `ShareFates`. An update lists the ranges that were added since its snapshot.
 
@@ -45,6 +46,7 @@ const EPOCHS_TAG = 4;
 const RETRIES_TAG = 8;
 const FATES_TAG = 5;
 const PARTITIONS_TAG = 9;
+const EXPIRED_TAG = 10;
 const EPOCH_BYTES = 12;
 const INT64_BYTES = 8;
 const UUID_BYTES = 16;
@@ -133,6 +135,7 @@ function encodeValue(kind: ShareRecord['kind'], value: ShareStateValue): Uint8Ar
         PARTITIONS_TAG,
         value.firstPartitionCount ? new ByteWriter(4).int32(value.firstPartitionCount).finish() : undefined,
       ],
+      [EXPIRED_TAG, value.totals?.expired ? new ByteWriter(8).int64(value.totals.expired).finish() : undefined],
     ],
   );
   return writer.finish();
@@ -192,8 +195,10 @@ function decodeValue(kind: ShareRecord['kind'], bytes: Uint8Array): ShareStateVa
   const partitions = blobs?.get(PARTITIONS_TAG);
   const epochs = blobs?.get(EPOCHS_TAG);
   const fates = blobs?.get(FATES_TAG);
+  const expired = blobs?.get(EXPIRED_TAG);
   const [sequence = 0, givenUp, deleted = 0, mirrored] = values;
-  const totals = givenUp === undefined ? undefined : { givenUp, deleted };
+  const totals =
+    givenUp === undefined ? undefined : { givenUp, deleted, expired: expired && new ByteReader(expired).int64() };
   return {
     snapshotEpoch,
     stateEpoch,

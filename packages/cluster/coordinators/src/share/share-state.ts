@@ -276,7 +276,7 @@ function sizeInBatches(batches: readonly StateBatch[]): number {
 
 /** Returns the number of batches that take about as many bytes as the fates. */
 function fateBatches({ fates }: Pick<StoredRecords, 'fates'>): number {
-  return fates === undefined ? 0 : (fates.failed.length + fates.cancelled.length) / 8;
+  return fates === undefined ? 0 : (fates.failed.length + fates.cancelled.length + fates.expired.length) / 8;
 }
 
 function isSameState(left: StateBatch, right: StateBatch): boolean {

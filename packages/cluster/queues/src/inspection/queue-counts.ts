@@ -93,6 +93,7 @@ export async function queueCounts(broker: BrokerView, of: CountedPartition, read
     running,
     failed: totals.givenUp,
     deleted: totals.deleted,
+    expired: totals.expired,
     expiring,
     unread,
     oldestMs,

@@ -1,14 +1,14 @@
 import type { Offset } from '@moldau/base';
-import { fateAt, mergedFates, unionOfRanges } from '@moldau/metadata';
+import { fateAt, type ListedFate, mergedFates, unionOfRanges } from '@moldau/metadata';
 import type { ShareFates } from '@moldau/proto';
 
-/** Maximum number of ranges of failed and cancelled jobs: about 400 KB of the stored state. Above it the lowest fifth goes. */
+/** Maximum number of ranges of jobs that have not succeeded: about 400 KB of the stored state. Above it the lowest fifth goes. */
 export const FATE_RANGES_MAX = 50_000;
 /** Number of the highest ranges of cancelled jobs that stay then, because their ids would be taken again. */
 const SPARED_RANGES = 30_000;
 
 interface Ending {
-  readonly fate: 'failed' | 'cancelled';
+  readonly fate: ListedFate;
   readonly first: Offset;
   readonly end: Offset;
   /** The change of the state with which it is stored. */
@@ -24,7 +24,7 @@ export class JobFates {
 
   constructor(stored: ShareFates | undefined) {
     this.#stored = stored;
-    this.#window = stored && { ...stored, failed: [], cancelled: [] };
+    this.#window = stored && { ...stored, failed: [], cancelled: [], expired: [] };
   }
 
   /** The fates that the next leader will know. */
@@ -62,6 +62,7 @@ export class JobFates {
       notedMs: Math.floor(wallMs),
       failed: [],
       cancelled: [],
+      expired: [],
     };
   }
 
@@ -74,7 +75,7 @@ export class JobFates {
         [],
         endings.flatMap(({ fate, first, end }) => (fate === wanted ? [first, end] : [])),
       );
-    return { ...this.#window, failed: ranges('failed'), cancelled: ranges('cancelled') };
+    return { ...this.#window, failed: ranges('failed'), cancelled: ranges('cancelled'), expired: ranges('expired') };
   }
 
   /** Notes that a result of {@link changes} is stored, with the state up to this change. */
@@ -82,10 +83,10 @@ export class JobFates {
     this.#stored = mergedFates(this.#stored, written);
     if (this.#stored === undefined || this.#window === undefined || this.#unstored.length === 0) return;
     this.#unstored = this.#unstored.filter((ending) => ending.change > change);
-    const { failed, cancelled } = this.#stored;
-    if (failed.length + cancelled.length <= 2 * FATE_RANGES_MAX) return;
+    const { failed, cancelled, expired } = this.#stored;
+    if (failed.length + cancelled.length + expired.length <= 2 * FATE_RANGES_MAX) return;
     const spared = cancelled.slice(-2 * SPARED_RANGES);
-    const others = Float64Array.from([...failed, ...cancelled.slice(0, -2 * SPARED_RANGES)]).sort();
+    const others = Float64Array.from([...failed, ...expired, ...cancelled.slice(0, -2 * SPARED_RANGES)]).sort();
     // Only a rise drops ranges, also those that were added below it.
     const knownFrom = Math.max(others.at(spared.length - 2 * FATE_RANGES_MAX * 0.8) ?? 0, this.#window.knownFrom + 1);
     this.#window = { ...this.#window, knownFrom };

@@ -66,7 +66,7 @@ const RUNS_WITH_WOKEN_MAX = 30_000;
  * Number of runs from which an action splits no more of them. A job that is made due keeps a run, and such jobs must not
  * stop the partition. A cancelled one joins its neighbours, so that limit only bounds the stored state.
  */
-const ALTERED_RUNS_MAX: Record<JobAction, number> = { run: 18_000, cancel: 50_000 };
+const ALTERED_RUNS_MAX: Record<JobAction, number> = { run: 18_000, cancel: 50_000, expire: 50_000 };
 
 /**
  * Minimum number of attempts before a record's deliveries get smaller. Otherwise that begins at half of the delivery
@@ -74,8 +74,11 @@ const ALTERED_RUNS_MAX: Record<JobAction, number> = { run: 18_000, cancel: 50_00
  */
 const FULL_DELIVERIES_MIN = 2;
 
-/** The outcome that a member reports for records. `gap`: they do not exist. `handBack`: a release that is no attempt. */
-export type AcknowledgeType = 'gap' | 'accept' | 'release' | 'handBack' | 'reject' | 'renew';
+/**
+ * The outcome that a member reports for records. `gap`: they do not exist. `handBack`: a release that is no attempt.
+ * `expire`: their time has passed, so they end without a dead letter.
+ */
+export type AcknowledgeType = 'gap' | 'accept' | 'release' | 'handBack' | 'reject' | 'expire' | 'renew';
 
 /** An acknowledgement of the records `[first, end)`. */
 export interface Acknowledgement {
@@ -136,8 +139,8 @@ export interface UncountedRecords {
   readonly count: number;
 }
 
-/** What a user can do with a job that waits: give it up without a dead letter, or make it due now. */
-export type JobAction = 'cancel' | 'run';
+/** What a user can do with a job that waits: end it without a dead letter, as cancelled or as expired, or make it due now. */
+export type JobAction = 'cancel' | 'expire' | 'run';
 
 type RunFilter = (run: Run<RecordState>) => boolean;
 
@@ -154,6 +157,7 @@ export class SharePartition {
   #storedStart: Offset;
   #givenUp: number;
   #deleted: number;
+  #expired: number;
   #order: KeyOrder | undefined;
 
   /** Restores the stored state. @param onLocks told how many records a member has acquired, or lost if it is negative */
@@ -168,6 +172,7 @@ export class SharePartition {
     this.fates = new JobFates(stored.fates);
     this.#givenUp = stored.totals?.givenUp ?? 0;
     this.#deleted = stored.totals?.deleted ?? 0;
+    this.#expired = stored.totals?.expired ?? 0;
     this.#runs = new RecordRuns(stored.startOffset, (left, right) => joinedRuns(left, right, this.#joined));
     this.recordLocks = new RecordLocks(this.#runs, { rules: () => this.#rules, change: () => this.touch(), onLocks });
     for (const batch of stored.batches) {
@@ -221,9 +226,9 @@ export class SharePartition {
     return count;
   }
 
-  /** Records that were given up, and records that were deleted from the log before they were done. */
+  /** Records that were given up, have expired, or were deleted from the log before they were done. */
   get totals(): ShareTotals {
-    return { givenUp: this.#givenUp, deleted: this.#deleted };
+    return { givenUp: this.#givenUp, deleted: this.#deleted, expired: this.#expired || undefined };
   }
 
   /** Whether no record behind the end offset may be read now. */
@@ -333,20 +338,21 @@ export class SharePartition {
   }
 
   /**
-   * Cancels a record, or makes it due. It must be `waiting` in {@link unfinished}. To become due, it must not be held
+   * Ends a record, or makes it due. It must be `waiting` in {@link unfinished}. To become due, it must not be held
    * behind its key.
    */
   alter(offset: Offset, action: JobAction): void {
     const run = present(this.#runs.at(offset), 'the run of a waiting record');
     const change = ++this.#change;
     if (action === 'cancel') this.fates.add('cancelled', { first: offset, end: offset + 1, change });
-    if (action === 'cancel') this.#order?.finished({ first: offset, end: offset + 1, change });
+    if (action === 'expire') this.#noteExpired({ first: offset, end: offset + 1, change });
+    if (action !== 'run') this.#order?.finished({ first: offset, end: offset + 1, change });
     const fields =
-      action === 'cancel'
+      action !== 'run'
         ? ({ kind: 'archived', dueMs: 0 } as const)
         : ({ kind: 'available', dueMs: DUE_BY_REQUEST } as const);
     const mayBeginList = mayList(this.#joined);
-    const part = action === 'cancel' && mayBeginList ? delayedBlock(run, offset) : run;
+    const part = action !== 'run' && mayBeginList ? delayedBlock(run, offset) : run;
     this.#runs.set(withRecord(part, offset, { ...fields, change }));
     this.#advance();
     const keptEnd = Math.max(this.#order?.end ?? this.startOffset, this.#logStart);
@@ -516,7 +522,7 @@ export class SharePartition {
       end,
       ...storedState(state),
     }));
-    const totals = this.#givenUp + this.#deleted > 0 ? this.totals : undefined;
+    const totals = this.#givenUp + this.#deleted + this.#expired > 0 ? this.totals : undefined;
     return { change: this.#change, startOffset: this.startOffset, batches, totals, fates: this.fates.changes() };
   }
 
@@ -602,11 +608,17 @@ export class SharePartition {
     else if (type === 'handBack')
       state = { ...state, kind: 'available', deliveryCount: deliveryCount - 1, dueMs: dueBeforeMs };
     else if (type === 'accept') state = { ...state, kind: 'acknowledged' };
+    else if (type === 'expire') this.#noteExpired({ first, end, change });
     this.recordLocks.unlocked(memberId, end - first);
     this.#runs.set([{ first, end, state }]);
     this.#archiveDeleted(first, end);
     if (isFinished(state)) this.#order?.finished({ first, end, change });
     else if (first < this.#logStart) this.#order?.logStartsAt(this.#logStart);
+  }
+
+  #noteExpired(range: PurgedRange & { readonly change: number }): void {
+    this.#expired += range.end - range.first;
+    this.fates.add('expired', range);
   }
 
   /** Ends attempts that got no answer. A last one that was not alone does not count: a neighbour may have crashed it. */

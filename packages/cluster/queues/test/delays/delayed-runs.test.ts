@@ -241,7 +241,7 @@ test('delayed runs: the stored format of level 12 stays readable', () => {
     ...EMPTY,
     sequence: 3,
     startOffset: 2,
-    totals: { givenUp: 4, deleted: 1 },
+    totals: { givenUp: 4, deleted: 1, expired: undefined },
     batches: [
       { first: 2, end: 9, state: 'delayed', deliveryCount: 0, dueMs: 5000, passedMs: -1, waitingCount: 3 },
       { first: 10, end: 11, state: 'acknowledged', deliveryCount: 1, dueMs: 0, passedMs: 900 },

@@ -71,10 +71,26 @@ describe('fates of jobs', () => {
     expect(fates.keepsCancellations).toBe(true);
   });
 
-  const fates = { knownFrom: 2, windowStart: 1, notedStart: 3, notedMs: 9, failed: [4, 5], cancelled: [6, 9] };
+  const fates = {
+    knownFrom: 2,
+    windowStart: 1,
+    notedStart: 3,
+    notedMs: 9,
+    failed: [4, 5],
+    cancelled: [6, 9],
+    expired: [],
+  };
 
   test('do not pass to the jobs that take the offsets of lost ones', () => {
     expect([4, 6, 7].map((offset) => fateAt(fatesBelow(fates, 7), offset))).toEqual(['failed', 'cancelled', 'done']);
+  });
+
+  test('tell of expired jobs, which a stored state also counts', () => {
+    const state = { ...EMPTY, fates: { ...fates, expired: [10, 12] }, totals: { givenUp: 0, deleted: 0, expired: 2 } };
+    const { key, value } = SHARE_RECORDS.encode({ kind: 'snapshot', key: KEY, value: state });
+    const read = decodeShareRecord(key, value)?.value;
+    expect(read?.totals).toEqual(state.totals);
+    expect([10, 11].map((offset) => fateAt(fatesBelow(read?.fates, 11), offset))).toEqual(['expired', 'done']);
   });
 
   test('keep the bytes of level 18', () => {

@@ -17,8 +17,8 @@ export const quotaMatchCodec: EnumCodec<QuotaMatch> = enumCodec([[0, 'unspecifie
 export type AccessReason = 'unspecified' | 'no-authorizer' | 'super-user' | 'acl' | 'no-matching-acl' | 'no-acl-found';
 export const accessReasonCodec: EnumCodec<AccessReason> = enumCodec([[0, 'unspecified'], [1, 'no-authorizer'], [2, 'super-user'], [3, 'acl'], [4, 'no-matching-acl'], [5, 'no-acl-found']]);
 
-export type Fate = 'unspecified' | 'waiting' | 'delayed' | 'running' | 'done' | 'failed' | 'cancelled' | 'finished';
-export const fateCodec: EnumCodec<Fate> = enumCodec([[0, 'unspecified'], [1, 'waiting'], [2, 'delayed'], [3, 'running'], [4, 'done'], [5, 'failed'], [6, 'cancelled'], [7, 'finished']]);
+export type Fate = 'unspecified' | 'waiting' | 'delayed' | 'running' | 'done' | 'failed' | 'cancelled' | 'finished' | 'expired';
+export const fateCodec: EnumCodec<Fate> = enumCodec([[0, 'unspecified'], [1, 'waiting'], [2, 'delayed'], [3, 'running'], [4, 'done'], [5, 'failed'], [6, 'cancelled'], [7, 'finished'], [8, 'expired']]);
 
 export type ShareStart = 'unspecified' | 'earliest' | 'latest';
 export const shareStartCodec: EnumCodec<ShareStart> = enumCodec([[0, 'unspecified'], [1, 'earliest'], [2, 'latest']]);
@@ -30,8 +30,8 @@ export const shareOutcomeCodec: EnumCodec<ShareOutcome> = enumCodec([[0, 'unspec
 export type JobState = 'unspecified' | 'waiting' | 'delayed' | 'running';
 export const jobStateCodec: EnumCodec<JobState> = enumCodec([[0, 'unspecified'], [1, 'waiting'], [2, 'delayed'], [3, 'running']]);
 
-export type JobChange = 'unspecified' | 'cancel' | 'run';
-export const jobChangeCodec: EnumCodec<JobChange> = enumCodec([[0, 'unspecified'], [1, 'cancel'], [2, 'run']]);
+export type JobChange = 'unspecified' | 'cancel' | 'run' | 'expire';
+export const jobChangeCodec: EnumCodec<JobChange> = enumCodec([[0, 'unspecified'], [1, 'cancel'], [2, 'run'], [3, 'expire']]);
 
 export type JobOutcome = 'unspecified' | 'changed' | 'running' | 'finished' | 'held' | 'unknown';
 export const jobOutcomeCodec: EnumCodec<JobOutcome> = enumCodec([[0, 'unspecified'], [1, 'changed'], [2, 'running'], [3, 'finished'], [4, 'held'], [5, 'unknown']]);
@@ -1380,10 +1380,12 @@ export interface MetadataResponse {
   readonly restoreId: string;
   /** Whether the brokers make the jobs of schedules. Otherwise the workers of each queue do. */
   readonly makesTicks: boolean;
+  /** Unix time of the broker in ms, by which jobs expire. Absent below level 19 of `metadata.version`. */
+  readonly wallMs: number | undefined;
 }
 export const MetadataResponse: MessageCodec<MetadataResponse> = messageCodec<MetadataResponse>({
   listsPartitions: true,
-  empty: () => ({ metadataOffset: 0, clusterId: '', controllerId: 0, brokers: [], topics: [], restoreId: '', makesTicks: false }),
+  empty: () => ({ metadataOffset: 0, clusterId: '', controllerId: 0, brokers: [], topics: [], restoreId: '', makesTicks: false, wallMs: undefined }),
   write(w, m) {
     if (m.metadataOffset !== 0) int64Write(w.uint32(8), m.metadataOffset);
     if (m.clusterId !== '') w.uint32(18).string(m.clusterId);
@@ -1392,6 +1394,7 @@ export const MetadataResponse: MessageCodec<MetadataResponse> = messageCodec<Met
     for (const item of m.topics) writeNested(w, 42, TopicInfo, item);
     if (m.restoreId !== '') w.uint32(50).string(m.restoreId);
     if (m.makesTicks !== false) w.uint32(56).bool(m.makesTicks);
+    if (m.wallMs !== undefined) int64Write(w.uint32(64), m.wallMs);
   },
   read(r, end) {
     let metadataOffset: number = 0;
@@ -1401,6 +1404,7 @@ export const MetadataResponse: MessageCodec<MetadataResponse> = messageCodec<Met
     const topics: TopicInfo[] = [];
     let restoreId: string = '';
     let makesTicks: boolean = false;
+    let wallMs: number | undefined = undefined;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -1425,11 +1429,14 @@ export const MetadataResponse: MessageCodec<MetadataResponse> = messageCodec<Met
         case 56:
           makesTicks = r.bool();
           break;
+        case 64:
+          wallMs = int64Read(r);
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { metadataOffset, clusterId, controllerId, brokers, topics, restoreId, makesTicks };
+    return { metadataOffset, clusterId, controllerId, brokers, topics, restoreId, makesTicks, wallMs };
   },
 });
 
@@ -11083,9 +11090,11 @@ export interface ShareAcknowledgement {
    * claimant. A claim names one record and its delivery_count. DUPLICATE_SEQUENCE_NUMBER: the delivery has ended already.
    */
   readonly claimEpoch: number | undefined;
+  /** With ACCEPT: the time of the records' header __job.expires has passed. Ignored below level 19 of `metadata.version`. */
+  readonly isExpired: boolean | undefined;
 }
 export const ShareAcknowledgement: MessageCodec<ShareAcknowledgement> = messageCodec<ShareAcknowledgement>({
-  empty: () => ({ correlation: 0, subscription: 0, firstOffset: 0, endOffset: 0, outcome: shareOutcomeCodec.empty, delayMs: 0, error: '', deliveryCount: 0, isHandedBack: false, claimEpoch: undefined }),
+  empty: () => ({ correlation: 0, subscription: 0, firstOffset: 0, endOffset: 0, outcome: shareOutcomeCodec.empty, delayMs: 0, error: '', deliveryCount: 0, isHandedBack: false, claimEpoch: undefined, isExpired: undefined }),
   write(w, m) {
     if (m.correlation !== 0) w.uint32(8).uint32(m.correlation);
     if (m.subscription !== 0) w.uint32(16).uint32(m.subscription);
@@ -11097,6 +11106,7 @@ export const ShareAcknowledgement: MessageCodec<ShareAcknowledgement> = messageC
     if (m.deliveryCount !== 0) w.uint32(64).int32(m.deliveryCount);
     if (m.isHandedBack !== false) w.uint32(72).bool(m.isHandedBack);
     if (m.claimEpoch !== undefined) w.uint32(80).int32(m.claimEpoch);
+    if (m.isExpired !== undefined) w.uint32(88).bool(m.isExpired);
   },
   read(r, end) {
     let correlation: number = 0;
@@ -11109,6 +11119,7 @@ export const ShareAcknowledgement: MessageCodec<ShareAcknowledgement> = messageC
     let deliveryCount: number = 0;
     let isHandedBack: boolean = false;
     let claimEpoch: number | undefined = undefined;
+    let isExpired: boolean | undefined = undefined;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -11142,11 +11153,14 @@ export const ShareAcknowledgement: MessageCodec<ShareAcknowledgement> = messageC
         case 80:
           claimEpoch = r.int32();
           break;
+        case 88:
+          isExpired = r.bool();
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { correlation, subscription, firstOffset, endOffset, outcome, delayMs, error, deliveryCount, isHandedBack, claimEpoch };
+    return { correlation, subscription, firstOffset, endOffset, outcome, delayMs, error, deliveryCount, isHandedBack, claimEpoch, isExpired };
   },
 });
 
@@ -11524,9 +11538,11 @@ export interface QueueCounts {
   readonly isRateLimited: boolean;
   /** The age of the oldest claimant that has subscribed since the partition had no members, up to an hour; 0 without one. */
   readonly claimantAgeMs: number;
+  /** Records that have expired, counted as `failed` is. Absent if there are none. */
+  readonly expired: number | undefined;
 }
 export const QueueCounts: MessageCodec<QueueCounts> = messageCodec<QueueCounts>({
-  empty: () => ({ waiting: 0, delayed: 0, running: 0, failed: undefined, deleted: undefined, expiring: 0, unread: 0, oldestMs: 0, members: 0, isRateLimited: false, claimantAgeMs: 0 }),
+  empty: () => ({ waiting: 0, delayed: 0, running: 0, failed: undefined, deleted: undefined, expiring: 0, unread: 0, oldestMs: 0, members: 0, isRateLimited: false, claimantAgeMs: 0, expired: undefined }),
   write(w, m) {
     if (m.waiting !== 0) int64Write(w.uint32(8), m.waiting);
     if (m.delayed !== 0) int64Write(w.uint32(16), m.delayed);
@@ -11539,6 +11555,7 @@ export const QueueCounts: MessageCodec<QueueCounts> = messageCodec<QueueCounts>(
     if (m.members !== 0) w.uint32(72).int32(m.members);
     if (m.isRateLimited !== false) w.uint32(80).bool(m.isRateLimited);
     if (m.claimantAgeMs !== 0) int64Write(w.uint32(88), m.claimantAgeMs);
+    if (m.expired !== undefined) int64Write(w.uint32(96), m.expired);
   },
   read(r, end) {
     let waiting: number = 0;
@@ -11552,6 +11569,7 @@ export const QueueCounts: MessageCodec<QueueCounts> = messageCodec<QueueCounts>(
     let members: number = 0;
     let isRateLimited: boolean = false;
     let claimantAgeMs: number = 0;
+    let expired: number | undefined = undefined;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -11588,11 +11606,14 @@ export const QueueCounts: MessageCodec<QueueCounts> = messageCodec<QueueCounts>(
         case 88:
           claimantAgeMs = int64Read(r);
           break;
+        case 96:
+          expired = int64Read(r);
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { waiting, delayed, running, failed, deleted, expiring, unread, oldestMs, members, isRateLimited, claimantAgeMs };
+    return { waiting, delayed, running, failed, deleted, expiring, unread, oldestMs, members, isRateLimited, claimantAgeMs, expired };
   },
 });
 

@@ -1260,7 +1260,7 @@ export const OpenShareStateResponse: MessageCodec<OpenShareStateResponse> = mess
 
 /** How the jobs of a declared queue have ended. Stored from level 18 of `metadata.version` on. */
 export interface ShareFates {
-  /** From this offset on, a finished job that is in neither list is done. */
+  /** From this offset on, a finished job that is in no list is done. */
   readonly knownFrom: number;
   /** The jobs below this offset had ended before the queue's fate window began. */
   readonly windowStart: number;
@@ -1270,9 +1270,11 @@ export interface ShareFates {
   /** Ranges of offsets in order, each as its first offset and its end. */
   readonly failed: readonly number[];
   readonly cancelled: readonly number[];
+  /** From level 19 on. */
+  readonly expired: readonly number[];
 }
 export const ShareFates: MessageCodec<ShareFates> = messageCodec<ShareFates>({
-  empty: () => ({ knownFrom: 0, windowStart: 0, notedStart: 0, notedMs: 0, failed: [], cancelled: [] }),
+  empty: () => ({ knownFrom: 0, windowStart: 0, notedStart: 0, notedMs: 0, failed: [], cancelled: [], expired: [] }),
   write(w, m) {
     if (m.knownFrom !== 0) int64Write(w.uint32(8), m.knownFrom);
     if (m.windowStart !== 0) int64Write(w.uint32(16), m.windowStart);
@@ -1288,6 +1290,11 @@ export const ShareFates: MessageCodec<ShareFates> = messageCodec<ShareFates>({
       for (const item of m.cancelled) int64Write(w, item);
       w.ldelim();
     }
+    if (m.expired.length > 0) {
+      w.uint32(58).fork();
+      for (const item of m.expired) int64Write(w, item);
+      w.ldelim();
+    }
   },
   read(r, end) {
     let knownFrom: number = 0;
@@ -1296,6 +1303,7 @@ export const ShareFates: MessageCodec<ShareFates> = messageCodec<ShareFates>({
     let notedMs: number = 0;
     const failed: number[] = [];
     const cancelled: number[] = [];
+    const expired: number[] = [];
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -1323,11 +1331,17 @@ export const ShareFates: MessageCodec<ShareFates> = messageCodec<ShareFates>({
         case 50:
           for (const until = lengthDelimitedEnd(r); r.pos < until; ) cancelled.push(int64Read(r));
           break;
+        case 56:
+          expired.push(int64Read(r));
+          break;
+        case 58:
+          for (const until = lengthDelimitedEnd(r); r.pos < until; ) expired.push(int64Read(r));
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { knownFrom, windowStart, notedStart, notedMs, failed, cancelled };
+    return { knownFrom, windowStart, notedStart, notedMs, failed, cancelled, expired };
   },
 });
 
@@ -1336,16 +1350,20 @@ export interface ShareTotals {
   readonly givenUp: number;
   /** They were deleted from the log before they were done. */
   readonly deleted: number;
+  /** From level 19 on. Absent if there are none. */
+  readonly expired: number | undefined;
 }
 export const ShareTotals: MessageCodec<ShareTotals> = messageCodec<ShareTotals>({
-  empty: () => ({ givenUp: 0, deleted: 0 }),
+  empty: () => ({ givenUp: 0, deleted: 0, expired: undefined }),
   write(w, m) {
     if (m.givenUp !== 0) int64Write(w.uint32(8), m.givenUp);
     if (m.deleted !== 0) int64Write(w.uint32(16), m.deleted);
+    if (m.expired !== undefined) int64Write(w.uint32(24), m.expired);
   },
   read(r, end) {
     let givenUp: number = 0;
     let deleted: number = 0;
+    let expired: number | undefined = undefined;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -1355,11 +1373,14 @@ export const ShareTotals: MessageCodec<ShareTotals> = messageCodec<ShareTotals>(
         case 16:
           deleted = int64Read(r);
           break;
+        case 24:
+          expired = int64Read(r);
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { givenUp, deleted };
+    return { givenUp, deleted, expired };
   },
 });
 

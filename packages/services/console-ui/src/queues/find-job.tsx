@@ -19,6 +19,7 @@ const STATES = {
   done: ['good', 'A worker has completed it.'],
   failed: ['bad', 'It was given up.'],
   cancelled: ['plain', 'It will not run.'],
+  expired: ['plain', 'Its timeout passed before it was done. It will not run.'],
   finished: ['plain', 'It has ended, and the queue no longer knows how.'],
   unknown: ['warn', 'The queue has no such job, or has forgotten it.'],
 } as const;

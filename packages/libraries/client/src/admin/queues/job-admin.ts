@@ -59,7 +59,7 @@ export async function listJobs(source: ClientParts, filter: JobFilter, options: 
 export async function alterJob(
   source: ClientParts,
   { group, topic, id }: JobName,
-  change: 'cancel' | 'run',
+  change: 'cancel' | 'expire' | 'run',
   options: CallOptions,
 ): Promise<JobChange> {
   for (const [name, given] of Object.entries({ group, topic, id })) checkText(name, given);

@@ -57,11 +57,11 @@ export interface JobName {
 export interface JobFate {
   readonly id: string;
   /**
-   * - `done`, `failed`, `cancelled`: how it has ended.
+   * - `done`, `failed`, `cancelled`, `expired`: how it has ended.
    * - `finished`: it has ended, and the queue no longer knows how.
    * - `unknown`: the queue has no job with this id, or has forgotten it. All further fields are then missing.
    */
-  readonly state: JobState | 'done' | 'failed' | 'cancelled' | 'finished' | 'unknown';
+  readonly state: JobState | 'done' | 'failed' | 'cancelled' | 'expired' | 'finished' | 'unknown';
   readonly partition?: number;
   readonly offset?: bigint;
   /** Number of attempts, of a job that is unfinished or has a dead letter. */

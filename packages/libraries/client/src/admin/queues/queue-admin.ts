@@ -52,7 +52,7 @@ export async function describeQueues(
 }
 
 function countsOf({ oldestMs, members, isRateLimited: _, claimantAgeMs: _age, ...counts }: WireCounts): QueueCounts {
-  return { ...counts, oldestSeconds: oldestMs / 1000, workers: members };
+  return { ...counts, expired: counts.expired ?? 0, oldestSeconds: oldestMs / 1000, workers: members };
 }
 
 function together(left: QueueCounts | undefined, right: QueueCounts | undefined): QueueCounts | undefined {
@@ -65,6 +65,7 @@ function together(left: QueueCounts | undefined, right: QueueCounts | undefined)
     running: left.running + right.running,
     failed: total('failed'),
     deleted: total('deleted'),
+    expired: left.expired + right.expired,
     expiring: left.expiring + right.expiring,
     unread: left.unread + right.unread,
     oldestSeconds: Math.max(left.oldestSeconds, right.oldestSeconds),

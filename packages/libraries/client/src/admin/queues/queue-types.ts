@@ -12,6 +12,8 @@ export interface QueueCounts {
   readonly failed: number | undefined;
   /** Jobs that were deleted from their topic before they were done, usually by retention. Counted as `failed` is. */
   readonly deleted: number | undefined;
+  /** Jobs of `queue.request` whose timeout passed before they were done. Counted as `failed` is. */
+  readonly expired: number;
   /** Delayed jobs that are due later than `retention.ms` from now. Retention may delete them before they run. */
   readonly expiring: number;
   /** Waiting or delayed jobs whose delays were not read in time. Each may belong to the other number. */

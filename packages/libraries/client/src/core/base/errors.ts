@@ -23,6 +23,7 @@ import {
  * - `INCOMPATIBLE_SCHEMA`: the registry rejected the schema of a typed topic, because of its earlier versions.
  * - `QUEUE_FULL`: a declared queue takes no jobs, or no delayed ones, until workers have finished some. Nothing was stored.
  * - `CONFLICT`: a key does not have the version that the caller has named. Nothing was written.
+ * - `JOB_FAILED`: the job of a request has failed for good. The message is the error of its handler.
  * - `LOG_TRUNCATED`: the log no longer contains records that this consumer has delivered.
  * - `NO_COMMITTED_OFFSET`: the group has no committed offset for a partition, and `autoOffsetReset` is `none`.
  */
@@ -40,6 +41,7 @@ export type ClientErrorCode =
   | 'INCOMPATIBLE_SCHEMA'
   | 'QUEUE_FULL'
   | 'CONFLICT'
+  | 'JOB_FAILED'
   | 'LOG_TRUNCATED'
   | 'NO_COMMITTED_OFFSET';
 
@@ -186,6 +188,7 @@ function isCodeRetriable(code: ClientErrorCode): boolean {
     case 'LOG_TRUNCATED':
     case 'QUEUE_FULL':
     case 'CONFLICT':
+    case 'JOB_FAILED':
     case 'NO_COMMITTED_OFFSET':
       return false;
     default:

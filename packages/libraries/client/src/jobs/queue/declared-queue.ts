@@ -14,6 +14,7 @@ import {
   type OutputOf,
   type TopicDefinition,
 } from '../../core/typed/typed-topic.ts';
+import { replyTopicOf } from '../requests/reply-topic.ts';
 import { durationMs } from '../sending/delays.ts';
 import { BULLMQ_ADVICE } from '../worker/bullmq-advice.ts';
 import { BACKOFF_OPTIONS, jobRules, type WorkerOptions } from '../worker/worker-options.ts';
@@ -42,11 +43,26 @@ export interface QueueDefinition<Key, Value> extends QueueRules, Omit<TopicDefin
   readonly partitions?: number | undefined;
 }
 
+/** The option of {@link defineQueue} that allows `queue.request`. */
+export interface QueueResult<Result> {
+  /** A schema or a codec for what the handler returns. The queue then has the topic `NAME.replies` too. */
+  readonly result?: Result;
+}
+
 /** A queue with the types and rules of its jobs, for senders, workers and tests. */
-export interface DeclaredQueue<KeyInput = unknown, Key = KeyInput, ValueInput = unknown, Value = ValueInput> {
+export interface DeclaredQueue<
+  KeyInput = unknown,
+  Key = KeyInput,
+  ValueInput = unknown,
+  Value = ValueInput,
+  ResultInput = unknown,
+  Result = ResultInput,
+> {
   /** Name of the queue, and of its share group. */
   readonly name: string;
   readonly topic: DeclaredTopic<KeyInput, Key, ValueInput, Value>;
+  /** The topic for the results of requests; only with `result`. */
+  readonly replies?: DeclaredTopic<unknown, unknown, ResultInput, Result>;
   /** The options that all its workers have. */
   readonly rules: Pick<QueueRules, 'orderBy' | 'retries' | 'backoff' | 'timeout'> & {
     readonly deadLetterTopic: string;
@@ -55,12 +71,13 @@ export interface DeclaredQueue<KeyInput = unknown, Key = KeyInput, ValueInput = 
   readonly declaration: QueueDeclaration;
 }
 
-type AnyDefinition = Partial<QueueDefinition<Form, Form>> & { readonly topic?: DeclaredTopic };
+type AnyDefinition = Partial<QueueDefinition<Form, Form>> & QueueResult<Form> & { readonly topic?: DeclaredTopic };
 
 const DEFINITION_OPTIONS: KnownOptions<keyof AnyDefinition> = {
   names: {
     value: true,
     key: true,
+    result: true,
     jsonSchema: true,
     partitions: true,
     replicationFactor: true,
@@ -93,19 +110,20 @@ const RATE_OPTIONS: KnownOptions<'jobs' | 'per'> = {
  *
  * @throws MoldauError INVALID_ARGUMENT
  */
-export function defineQueue<KeyInput, Key, ValueInput, Value>(
+export function defineQueue<KeyInput, Key, ValueInput, Value, Result extends Form = Codec<unknown>>(
   name: string,
-  definition: QueueRules & { readonly topic: DeclaredTopic<KeyInput, Key, ValueInput, Value> },
-): DeclaredQueue<KeyInput, Key, ValueInput, Value>;
-export function defineQueue<Value extends Form, Key extends Form = Codec<string>>(
+  definition: QueueRules & QueueResult<Result> & { readonly topic: DeclaredTopic<KeyInput, Key, ValueInput, Value> },
+): DeclaredQueue<KeyInput, Key, ValueInput, Value, InputOf<Result>, OutputOf<Result>>;
+export function defineQueue<Value extends Form, Key extends Form = Codec<string>, Result extends Form = Codec<unknown>>(
   name: string,
-  definition: QueueDefinition<Key, Value>,
-): DeclaredQueue<InputOf<Key>, OutputOf<Key>, InputOf<Value>, OutputOf<Value>>;
+  definition: QueueDefinition<Key, Value> & QueueResult<Result>,
+): DeclaredQueue<InputOf<Key>, OutputOf<Key>, InputOf<Value>, OutputOf<Value>, InputOf<Result>, OutputOf<Result>>;
 export function defineQueue(name: string, definition: AnyDefinition): DeclaredQueue {
   checkTopicName(name);
   checkOptionNames('defineQueue', definition, DEFINITION_OPTIONS);
   const { value, key, jsonSchema, partitions, replicationFactor, configs, topic: shared, ...ofJobs } = definition;
   const {
+    result,
     from,
     rateLimit,
     idWindow,
@@ -140,7 +158,8 @@ export function defineQueue(name: string, definition: AnyDefinition): DeclaredQu
     deadLetterTopic,
   };
   checkDeclaration(declaration);
-  return { name, topic, rules, declaration };
+  const replies = result === undefined ? undefined : defineTopic(replyTopicOf(name), { value: result });
+  return { name, topic, rules, declaration, ...(replies && { replies }) };
 }
 
 /** Whether the argument is the result of {@link defineQueue}. */
@@ -156,10 +175,12 @@ export function checkOptionNames(of: string, given: object, known: KnownOptions<
 }
 
 /** Checks the names of the topics that are named after the queue. */
-function checkQueueName(name: string, { topic, deadLetterTopic }: AnyDefinition): void {
-  if (topic !== undefined && deadLetterTopic !== undefined) return;
+function checkQueueName(name: string, { topic, deadLetterTopic, result }: AnyDefinition): void {
+  if (topic !== undefined && deadLetterTopic !== undefined && result === undefined) return;
   const problem =
-    topicNameProblem(name) ?? (deadLetterTopic === undefined ? topicNameProblem(`dlq.${name}`) : undefined);
+    topicNameProblem(name) ??
+    (deadLetterTopic === undefined ? topicNameProblem(`dlq.${name}`) : undefined) ??
+    (result === undefined ? undefined : topicNameProblem(replyTopicOf(name)));
   if (problem !== undefined)
     throw invalid(`a queue cannot be named ${JSON.stringify(name)}, because its topics are named after it. ${problem}`);
 }

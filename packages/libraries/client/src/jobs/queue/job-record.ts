@@ -1,26 +1,39 @@
 /** How a job becomes a record, for `queue.send` and for the outbox. */
 
 import { utf8Encode } from '@moldau/base';
-import { JOB_GROUP, JOB_ID, JOB_STAMP, withDeadLetterFacts, withoutJobHeaders } from '@moldau/records';
+import {
+  JOB_GROUP,
+  JOB_ID,
+  JOB_STAMP,
+  type RecordHeader,
+  withDeadLetterFacts,
+  withoutJobHeaders,
+} from '@moldau/records';
 import { MoldauError } from '../../core/base/errors.ts';
 import { checkJobId } from '../../core/cluster/job-ids.ts';
 import { type EncodedRecord, headersOf, type ProducerRecord } from '../../core/records/record.ts';
 import type { DeclaredQueue } from './declared-queue.ts';
 import type { JobOptions } from './queue-options.ts';
 
-/** @param stamp for the default id of a job without an id @throws MoldauError BAD_RECORD, INVALID_ARGUMENT */
+/**
+ * @param stamp for the default id of a job without an id
+ * @param ofRequest the headers that make the job a request
+ * @throws MoldauError BAD_RECORD, INVALID_ARGUMENT
+ */
 export function jobRecord(
   { name, topic }: DeclaredQueue,
   value: unknown,
   { key, id, headers: given }: JobOptions<unknown>,
   stamp: string,
+  ofRequest?: readonly RecordHeader[],
 ): ProducerRecord<unknown, unknown> {
   if (value === null || value === undefined)
     throw new MoldauError('BAD_RECORD', `a job of queue ${name} needs a value, not ${value}`, { topic: topic.name });
   // A program may pass on the headers of a record or of a dead letter.
   const headers = given === undefined ? [] : withoutJobHeaders(withDeadLetterFacts(headersOf(topic.name, given), {}));
   // This header keeps the job from the other queues of a shared topic.
-  if (name !== topic.name) headers.push({ name: JOB_GROUP, value: utf8Encode(name) });
+  if (name !== topic.name || ofRequest !== undefined) headers.push({ name: JOB_GROUP, value: utf8Encode(name) });
+  if (ofRequest !== undefined) headers.push(...ofRequest);
   if (id !== undefined) {
     checkJobId(id);
     headers.push({ name: JOB_ID, value: utf8Encode(id) });

@@ -1,5 +1,6 @@
 import type { KnownOptions } from '@moldau/base';
 import type { SendOptions } from '../../core/producer/producer-options.ts';
+import type { DelayText } from '../../core/records/delay-options.ts';
 import type { HeadersInit } from '../../core/records/record.ts';
 import { BULLMQ_ADVICE } from '../worker/bullmq-advice.ts';
 import type { RunningJob, WorkerOptions } from '../worker/worker-options.ts';
@@ -14,6 +15,12 @@ export interface JobOptions<Key = string> extends SendOptions {
    */
   readonly id?: string | undefined;
   readonly headers?: HeadersInit | undefined;
+}
+
+/** Options of `queue.request`. */
+export interface RequestOptions<Key = string> extends Pick<JobOptions<Key>, 'key' | 'headers' | 'signal'> {
+  /** Time for the whole request with all its attempts, in ms or as text. Then the job expires. Default 30 s, at most a day. */
+  readonly timeout?: number | DelayText | undefined;
 }
 
 /** A job that the cluster has stored. */
@@ -49,6 +56,19 @@ const ADVICE = {
 export const JOB_OPTIONS: KnownOptions<keyof JobOptions> = {
   names: { key: true, id: true, headers: true, delay: true, at: true, signal: true },
   advice: ADVICE,
+};
+
+const NO_DELAY = 'a request runs at once; for a job that waits, use queue.send';
+
+export const REQUEST_OPTIONS: KnownOptions<keyof RequestOptions> = {
+  names: { key: true, headers: true, timeout: true, signal: true },
+  renamed: { timeoutMs: 'timeout' },
+  advice: {
+    ...ADVICE,
+    id: 'a request that was dropped as a duplicate would get no reply; put an idempotency key into its value',
+    delay: NO_DELAY,
+    at: NO_DELAY,
+  },
 };
 
 export const QUEUE_WORKER_OPTIONS: KnownOptions<keyof QueueWorkerOptions> = {

@@ -10,6 +10,7 @@ import { MoldauError, unlessError } from '../../core/base/errors.ts';
 import { backoffMs, delay, LinkedAbortController } from '../../core/base/waiting.ts';
 import type { ClientParts } from '../../core/cluster/client-parts.ts';
 import type { Registrations } from '../../core/typed/registrations.ts';
+import { ensureReplyTopic } from '../requests/reply-topic.ts';
 import { type Configs, DEAD_LETTER_TOPIC, GroupConfigs, includes, ORDER } from '../worker/group-configs.ts';
 import type { WorkerSetup } from '../worker/group-start.ts';
 import { jobRules } from '../worker/worker-options.ts';
@@ -113,6 +114,8 @@ export class QueueSetup {
     // Jobs are safe with other limits, but not without their order.
     if (!isSender && rules.orderBy !== undefined && orderBy === undefined)
       throw this.#denial ?? new MoldauError('POLICY_VIOLATION', `it has no order, and ${keptReason(after.stored)}`);
+    if (this.#queue.replies !== undefined)
+      await ensureReplyTopic(this.#parts, { queue: name, jobs: after.topic }, this.#signal);
     await this.#configs.awaitLeaders(
       topic.name,
       async (describe) =>

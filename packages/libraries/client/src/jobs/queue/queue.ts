@@ -1,6 +1,7 @@
 import { type Clock, RecentlyUsed, stringifiable } from '@moldau/base';
-import { newJobStamp, stampedJobId } from '@moldau/records';
+import { newJobStamp, type RecordHeader, stampedJobId } from '@moldau/records';
 import type { Admin } from '../../admin/admin.ts';
+import type { BaseClient } from '../../admin/base-client.ts';
 import { type AdminOptions, callOptions } from '../../admin/calls/admin-options.ts';
 import type { JobChange, JobFate, JobFilter } from '../../admin/queues/job-types.ts';
 import type { QueueCounts } from '../../admin/queues/queue-types.ts';
@@ -10,16 +11,22 @@ import { jobTimeOf } from '../../core/ports/ports.ts';
 import { Producer, type ProducerPools } from '../../core/producer/producer.ts';
 import type { RecordHook } from '../../core/producer/record-hook.ts';
 import { type EncodedRecord, waitingFor } from '../../core/records/record.ts';
+import { Caller } from '../requests/caller.ts';
+import type { ClusterClock } from '../requests/cluster-clock.ts';
+import { durationMs } from '../sending/delays.ts';
 import { checkOptionNames, type DeclaredQueue } from './declared-queue.ts';
 import { jobPartitionKey, jobRecord } from './job-record.ts';
 import { type QueuedJobPage, queuedJob } from './listed-jobs.ts';
-import { JOB_OPTIONS, type JobOptions, type SentJob } from './queue-options.ts';
+import { JOB_OPTIONS, type JobOptions, REQUEST_OPTIONS, type RequestOptions, type SentJob } from './queue-options.ts';
 import { QueuePresence } from './queue-presence.ts';
 import type { QueueParts } from './queue-setup.ts';
 import { QueueSchedules, type SchedulesContext } from './schedules.ts';
 
 /** Number of the latest ids of an ordered queue whose partitions a sender remembers. */
 const NOTED_IDS_MAX = 10_000;
+const REQUEST_TIMEOUT_MS = 30_000;
+/** Work that takes longer outlives most callers. */
+const REQUEST_TIMEOUT_RANGE = { min: 1, max: 86_400_000 };
 
 /** Objects that a queue shares with its client. */
 export interface QueueContext extends QueueParts {
@@ -27,31 +34,37 @@ export interface QueueContext extends QueueParts {
   /** The hook of a plain producer, to which the queue adds its own steps. */
   readonly hook: RecordHook;
   readonly schedules: SchedulesContext;
+  readonly client: BaseClient;
+  readonly clusterClock: ClusterClock;
   readonly onClosed: () => void;
 }
 
 /**
  * Sends and manages the jobs of a declared queue. Created by `client.queue(...)`, and closed with its client. `send` takes
- * `Key` and `Value`; the other two types are what the schemas make of them.
+ * `Key` and `Value`; the next two types are what the schemas make of them, and `request` gives a `Result`.
  */
-export class Queue<Key = string, Value = unknown, ReadKey = Key, ReadValue = Value> {
+export class Queue<Key = string, Value = unknown, ReadKey = Key, ReadValue = Value, Result = unknown> {
   /** Jobs that the queue gets at set times. */
   readonly schedules: QueueSchedules<Key, Value>;
   readonly #context: QueueContext;
   readonly #declared: DeclaredQueue<unknown, ReadKey, unknown, ReadValue>;
   readonly #presence: QueuePresence;
   readonly #producer: Producer;
+  /** Undefined without `result` in the declaration. */
+  readonly #caller: Caller | undefined;
   readonly #clock: Clock;
   readonly #idPartitions = new RecentlyUsed<string, number>({ entriesMax: NOTED_IDS_MAX });
 
   /** @internal Programs call `client.queue()`. */
-  constructor(context: QueueContext, declared: DeclaredQueue<Key, ReadKey, Value, ReadValue>) {
+  constructor(context: QueueContext, declared: DeclaredQueue<Key, ReadKey, Value, ReadValue, unknown, Result>) {
     const { source, registrations, pools, hook: plain } = context;
     this.#context = context;
     this.#declared = declared;
     this.#presence = new QueuePresence(context, declared);
     const setUp = () => this.#presence.check();
     this.schedules = new QueueSchedules({ ...context.schedules, declared, registrations, setUp });
+    const { replies } = declared;
+    this.#caller = replies && new Caller(context.client, context.clusterClock, { ...this.#names, replies, setUp });
     this.#clock = jobTimeOf(source.ports).clock;
     const hook: RecordHook = {
       prepare: (topic, encoded, given, options) => this.#asJob(plain.prepare(topic, encoded, given, options)),
@@ -70,11 +83,35 @@ export class Queue<Key = string, Value = unknown, ReadKey = Key, ReadValue = Val
    * `producer.send`
    */
   async send(value: Value, options: JobOptions<Key> = {}): Promise<SentJob> {
-    const { topic } = this.#declared;
     checkOptionNames('queue.send', options, JOB_OPTIONS);
+    return await this.#send(value, options);
+  }
+
+  /**
+   * Sends a job, and resolves with what its handler has returned. The queue must be declared with `result`. After
+   * `timeout` the job does not start any more, and the signal of a running handler aborts. `signal` only ends the waiting.
+   * Unlike `send`, it encodes the value a little later, so do not change that object meanwhile.
+   *
+   * @throws MoldauError by rejection: JOB_FAILED with the error of the handler; after the timeout, TIMED_OUT if the job
+   * has not run and OUTCOME_UNKNOWN if it may have; BAD_RECORD or MESSAGE_TOO_LARGE also for the result; and like {@link send}
+   */
+  async request(value: Value, options: RequestOptions<Key> = {}): Promise<Result> {
+    checkOptionNames('queue.request', options, REQUEST_OPTIONS);
+    if (this.#caller === undefined) {
+      const message = `queue ${this.#declared.name} takes no requests: give defineQueue a schema or a codec as result`;
+      throw new MoldauError('INVALID_ARGUMENT', message);
+    }
+    const { timeout = REQUEST_TIMEOUT_MS, signal, ...job } = options;
+    const timeoutMs = durationMs('timeout', timeout, REQUEST_TIMEOUT_RANGE);
+    const send = (headers: readonly RecordHeader[]): Promise<SentJob> => this.#send(value, job, headers);
+    return (await this.#caller.request({ timeoutMs, signal, send })) as Result;
+  }
+
+  async #send(value: Value, options: JobOptions<Key>, ofRequest?: readonly RecordHeader[]): Promise<SentJob> {
+    const { topic } = this.#declared;
     const { id, delay, at, signal } = options;
     const stamp = id === undefined ? newJobStamp(this.#context.source.ports.random) : '';
-    const record = jobRecord(this.#declared, value, options, stamp);
+    const record = jobRecord(this.#declared, value, options, stamp, ofRequest);
     const sent = await this.#producer
       .send(topic, record, signal ? { delay, at, signal } : { delay, at })
       .catch((error: unknown) => this.#presence.explain(error));
@@ -89,7 +126,7 @@ export class Queue<Key = string, Value = unknown, ReadKey = Key, ReadValue = Val
   }
 
   /**
-   * Tells whether a job waits, runs, is done, has failed and why, or was cancelled. The end of a job is known for the
+   * Tells whether a job waits, runs, is done, has failed and why, was cancelled, or has expired. The end of a job is known for the
    * queue's `fateWindow`.
    *
    * @throws MoldauError like `admin.describeJob`
@@ -145,8 +182,12 @@ export class Queue<Key = string, Value = unknown, ReadKey = Key, ReadValue = Val
     return { jobs: await Promise.all(jobs.map((job) => queuedJob(this.#declared.topic, job))), next };
   }
 
-  /** Accepts no more jobs, and delivers those that were sent, unless `drain` is false. The queue stays in the cluster. */
+  /**
+   * Accepts no more jobs, and delivers those that were sent, unless `drain` is false. Requests that wait fail with CLOSED.
+   * The queue stays in the cluster.
+   */
   async close(options: { readonly drain?: boolean } = {}): Promise<void> {
+    this.#caller?.close();
     await this.#producer.close(options);
     this.#context.onClosed();
   }

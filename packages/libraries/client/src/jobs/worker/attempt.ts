@@ -61,20 +61,24 @@ export class Attempt {
   }
 
   /**
-   * Runs the handler. After the timeout the attempt fails, however the handler ends.
+   * Runs the handler, and returns its result. After the timeout the attempt fails, however the handler ends.
    *
-   * @param limit `onAbandoned` is called if the attempt fails while the handler still runs
-   * @throws the error of the handler; MoldauError TIMED_OUT
+   * @param limit `late` makes the error of the timeout, and `onAbandoned` is called if the attempt fails while the handler still runs
+   * @throws the error of the handler, or that of `late`
    */
   async within(
-    limit: { readonly timeoutMs: number; readonly onAbandoned: (reason: string) => void },
+    limit: {
+      readonly timeoutMs: number;
+      readonly late: () => MoldauError;
+      readonly onAbandoned: (reason: string) => void;
+    },
     handle: () => unknown,
-  ): Promise<void> {
+  ): Promise<unknown> {
     const { timers } = jobTimeOf(this.#ports);
     let late: MoldauError | undefined;
     const abandoned = new Promise<void>((resolve) => {
       this.#timer = timers.after(limit.timeoutMs, () => {
-        late = new MoldauError('TIMED_OUT', `the job has run longer than its timeout of ${limit.timeoutMs} ms`);
+        late = limit.late();
         this.#timer = timers.after(GRACE_MS, () => {
           limit.onAbandoned(
             `the handler still runs ${GRACE_MS} ms after its timeout, and later jobs may run beside it: make it end when job.signal aborts`,
@@ -84,14 +88,16 @@ export class Attempt {
         this.#abort(late);
       });
     });
+    let result: unknown;
     try {
-      await Promise.race([handle(), abandoned]);
+      result = await Promise.race([handle(), abandoned]);
     } catch (error) {
       throw late ?? error;
     } finally {
       this.#timer?.cancel();
     }
     if (late !== undefined) throw late;
+    return result;
   }
 
   #abort(reason: MoldauError): void {

@@ -23,9 +23,15 @@ import { StreamSilence } from '../../core/cluster/stream-silence.ts';
 import type { MemberSubscribe } from '../../core/kafka/kafka-share-stream.ts';
 import type { ClientPorts } from '../../core/ports/ports.ts';
 
-export type Outcome = Pick<ShareAcknowledgement, 'outcome' | 'delayMs' | 'error' | 'isHandedBack'>;
+export type Outcome = Pick<ShareAcknowledgement, 'outcome' | 'delayMs' | 'error' | 'isHandedBack' | 'isExpired'>;
 
-export const ACCEPTED: Outcome = { outcome: 'accept', delayMs: 0, error: '', isHandedBack: false };
+export const ACCEPTED: Outcome = {
+  outcome: 'accept',
+  delayMs: 0,
+  error: '',
+  isHandedBack: false,
+  isExpired: undefined,
+};
 
 /** Callbacks of one subscription. */
 export interface ShareEvents {

@@ -29,7 +29,7 @@ export interface RunningJob<K = Uint8Array, V = Uint8Array> extends Job<K, V> {
   readonly id: string;
   /** The schedule and the tick that made the job; undefined for a job that was sent. */
   readonly schedule?: JobSchedule | undefined;
-  /** Aborts after `timeout`, when the worker loses the job, and when `close` waits no longer. Its reason is a MoldauError. */
+  /** Aborts after `timeout`, when a request expires, when the worker loses the job, and when `close` waits no longer. Its reason is a MoldauError. */
   readonly signal: JobSignal;
 }
 
@@ -99,7 +99,7 @@ export interface WorkerSettings extends JobRules {
 }
 
 /** Longest `timeout`: 24 days, which is about the longest timer of Node. */
-const TIMEOUT_MS_MAX = 24 * 86_400_000;
+export const TIMEOUT_MS_MAX: number = 24 * 86_400_000;
 const CONCURRENCY_MAX = 10_000;
 const BACKOFF_MS_MAX = 30 * 24 * 60 * 60_000;
 

@@ -23,6 +23,8 @@ import { tracedHandler } from '../../core/ports/tracing.ts';
 import { codecOrBytes } from '../../core/records/codec.ts';
 import { frameWarning } from '../../core/records/frames.ts';
 import type { Message } from '../../core/records/record.ts';
+import { type RequestTerms, termsOf } from '../requests/request-records.ts';
+import { ServedRequest, type ServingParts } from '../requests/served-request.ts';
 import type { SchedulerHealth } from '../schedules/schedule-types.ts';
 import { AttemptedJob } from './attempt.ts';
 import { DeliveryLimit } from './delivery-limit.ts';
@@ -30,12 +32,13 @@ import { GroupStart, type WorkerSetup } from './group-start.ts';
 import { GrpcProtocol } from './grpc-protocol.ts';
 import { HANDED_BACK, type HeldRecord, HeldRecords } from './held-records.ts';
 import { KafkaProtocol } from './kafka-protocol.ts';
-import { ACCEPTED } from './share-stream.ts';
+import { ACCEPTED, type Outcome } from './share-stream.ts';
 import { type PushSource, SharedPartitions } from './shared-partitions.ts';
 import { sharedRecords } from './shared-records.ts';
 import { SurplusJobs } from './surplus-jobs.ts';
 import {
   type RunningJob,
+  TIMEOUT_MS_MAX,
   type WorkerOptions,
   type WorkerPeers,
   type WorkerSettings,
@@ -62,6 +65,14 @@ export interface WorkerHealth extends Health {
 const UNCONFIRMED_MAX = 10_000;
 /** Time for which `close` waits for the responses to the last acknowledgements. */
 const CONFIRM_MS_MAX = 5_000;
+const EXPIRED: Outcome = { ...ACCEPTED, isExpired: true };
+
+/** The reason with which the signal of a job aborts when the time of its request is over. */
+class ExpiredError extends MoldauError {
+  constructor() {
+    super('TIMED_OUT', 'the timeout of the request has passed, and its caller waits no longer');
+  }
+}
 
 /**
  * Handles the records of a topic together with the other workers of its group. Created by `client.worker(...)`, and
@@ -84,6 +95,7 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
   /** Decodes and validates keys and values; only for a typed topic. */
   readonly #readFields: FieldsReader<K, V> | undefined;
   readonly #handler: (job: RunningJob<K, V>) => unknown;
+  readonly #serving: ServingParts;
   readonly #protocol: WorkerProtocol;
   readonly #groupStart: GroupStart;
   readonly #deliveryLimit: DeliveryLimit;
@@ -134,7 +146,9 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
       setup,
       isDefinedQueue,
       peers,
+      serving,
     }: {
+      readonly serving: ServingParts;
       readonly peers: WorkerPeers;
       readonly setup: WorkerSetup;
       /** Whether the queue is one of `defineQueue`, whose handler has the promise of a value in each job. */
@@ -161,6 +175,7 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
     const warnOfFrame = frameWarning(source.ports.logger);
     this.#decoder = { key: codecOrBytes(key), value: codecOrBytes(value), onBadRecord: 'fail', warnOfFrame };
     this.#readFields = readFields;
+    this.#serving = serving;
     this.#handler = tracedHandler(source.ports.tracing, this.#settings.group, handler);
     this.#onClosed = onClosed;
     this.#isDefinedQueue = isDefinedQueue;
@@ -402,7 +417,8 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
         this.#partitions.lastAttemptFrom(held.from);
       }
       const call = this.#handlers.begin();
-      this.#handle(held, call)
+      const terms = typeof held.record === 'string' ? undefined : termsOf(held.record);
+      (terms === undefined ? this.#handle(held, call) : this.#handleRequest(held, call, terms))
         .catch((error: unknown) => this.#fail(asFailure(error)))
         .finally(() => {
           this.#running--;
@@ -433,7 +449,21 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
     });
   }
 
-  async #handle(held: HeldRecord, call: HandlerCall): Promise<void> {
+  async #handleRequest(held: HeldRecord, call: HandlerCall, terms: RequestTerms): Promise<void> {
+    const { ports } = this.#source;
+    const warn = (event: string, err: unknown): void => this.#warnThrottled(event, { ...this.#fieldsOf(held), err });
+    held.startedMs = ports.clock.nowMs();
+    try {
+      await this.#serving.clusterClock.synchronize();
+    } catch (err) {
+      warn('worker.job_interrupted', err);
+      return this.#handBack(held);
+    }
+    const request = new ServedRequest(ports, this.#serving, terms, warn);
+    return request.leftMs <= 0 ? this.#expire(held) : await this.#handle(held, call, request);
+  }
+
+  async #handle(held: HeldRecord, call: HandlerCall, request?: ServedRequest): Promise<void> {
     const attempt = held.deliveryCount;
     held.startedMs = this.#source.ports.clock.nowMs();
     let message: Message<K, V>;
@@ -443,32 +473,38 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
       message = this.#decode(held, read instanceof Promise ? await read : read);
     } catch (err) {
       const attemptsMax = await this.#attemptsOfUnreadable(held);
-      return this.#attemptFailed(held, err, 'worker.bad_record', attempt >= attemptsMax);
+      return this.#attemptFailed(held, err, 'worker.bad_record', attempt >= attemptsMax, request);
     }
     if (this.#isDefinedQueue && message.value === null) {
       const at = { topic: this.#of.topic, partition: held.from.partition };
       const text = `the record at offset ${held.offset} has no value, which a job needs`;
-      return this.#giveUp(held, new MoldauError('BAD_RECORD', text, at));
+      return this.#giveUp(held, new MoldauError('BAD_RECORD', text, at), request);
     }
     // Time has passed if the schema is asynchronous, or if another handler has blocked the event loop.
     for (let start = this.#held.startOf(held); start !== 'now'; start = this.#held.startOf(held)) {
       if (start === 'never') return;
       await start;
     }
+    const leftMs = request?.leftMs ?? Infinity;
+    if (leftMs <= 0) return this.#expire(held);
     held.hasHandler = true;
     try {
-      await call.run(() =>
+      const result = await call.run(() =>
         this.#run(
           held,
           new AttemptedJob(message, attempt, held.attempt, {
             group: this.#of.group,
             record: held.record,
           }),
+          leftMs,
         ),
       );
+      // The reply comes first: after a crash between the two, the job runs and replies again.
+      if (request !== undefined && mayReply(held)) await request.reply(result);
       this.#held.settle(held, ACCEPTED);
     } catch (err) {
-      if (this.#isClosing && !held.attempt.isLost && err instanceof MoldauError && err.code === 'CLOSED') {
+      if (err instanceof ExpiredError) this.#expire(held);
+      else if (this.#isClosing && !held.attempt.isLost && err instanceof MoldauError && err.code === 'CLOSED') {
         // The program has closed a producer or another client before this worker had ended.
         this.#warnThrottled('worker.job_interrupted', { ...this.#fieldsOf(held), err });
         this.#handBack(held);
@@ -476,7 +512,7 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
         // The run may have taken the lock of a later delivery. It keeps its retry if the group allows another one.
         const { attemptsMax } = this.#settings;
         const isLast = held.deliveryCount >= attemptsMax && (attempt >= attemptsMax || held.isAtLimit);
-        this.#attemptFailed(held, err, 'worker.handler_failed', isLast);
+        await this.#attemptFailed(held, err, 'worker.handler_failed', isLast, request);
       }
     }
   }
@@ -494,31 +530,48 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
     return Math.max(attemptsMax, await this.#declaredAttempts);
   }
 
-  #attemptFailed(held: HeldRecord, err: unknown, event: string, isLast: boolean): void {
-    if (isLast) {
-      this.#giveUp(held, err);
-      return;
-    }
+  async #attemptFailed(
+    held: HeldRecord,
+    err: unknown,
+    event: string,
+    isLast: boolean,
+    request?: ServedRequest,
+  ): Promise<void> {
     const delayMs = workerBackoffMs(this.#settings.backoff, held.deliveryCount);
+    const leftMs = request?.leftMs ?? Infinity;
+    if (leftMs <= 0) return this.#expire(held);
+    // A retry after the expiry would not run. Its wait would only hide the error from the caller, and hold back its key.
+    if (isLast || delayMs >= leftMs) return await this.#giveUp(held, err, request);
     const error = cutError(errorText(err));
-    if (!this.#held.settle(held, { outcome: 'release', delayMs, error, isHandedBack: false })) return;
+    if (!this.#held.settle(held, { ...ACCEPTED, outcome: 'release', delayMs, error })) return;
     this.#warnThrottled(event, { ...this.#fieldsOf(held), delayMs, err });
     this.#deliveryLimit.failed(held.from.partition, held);
   }
 
-  #giveUp(held: HeldRecord, err: unknown): void {
+  #expire(held: HeldRecord): void {
+    if (!this.#held.settle(held, EXPIRED)) return;
+    this.#warnThrottled('worker.job_expired', { ...this.#fieldsOf(held), hasRun: held.hasHandler });
+  }
+
+  async #giveUp(held: HeldRecord, err: unknown, request: ServedRequest | undefined): Promise<void> {
+    if (request !== undefined && mayReply(held)) await request.fail(err);
     const error = cutError(errorText(err));
-    if (!this.#held.settle(held, { outcome: 'reject', delayMs: 0, error, isHandedBack: false })) return;
+    if (!this.#held.settle(held, { ...ACCEPTED, outcome: 'reject', error })) return;
     this.#source.ports.logger.error('worker.gave_up', { ...this.#fieldsOf(held), err });
   }
 
-  #run(held: HeldRecord, job: RunningJob<K, V>): unknown {
-    const { timeoutMs } = this.#settings;
-    if (timeoutMs === undefined) return this.#handler(job);
+  /** @param leftMs time until the job expires */
+  #run(held: HeldRecord, job: RunningJob<K, V>, leftMs: number): unknown {
+    const timeoutMs = Math.min(this.#settings.timeoutMs ?? Infinity, Math.ceil(leftMs), TIMEOUT_MS_MAX);
+    if (this.#settings.timeoutMs === undefined && leftMs === Infinity) return this.#handler(job);
+    const late = (): MoldauError =>
+      leftMs <= timeoutMs
+        ? new ExpiredError()
+        : new MoldauError('TIMED_OUT', `the job has run longer than its timeout of ${timeoutMs} ms`);
     const { ports } = this.#source;
     const onAbandoned = (reason: string): void =>
       ports.logger.error('worker.handler_abandoned', { ...this.#fieldsOf(held), reason });
-    return held.attempt.within({ timeoutMs, onAbandoned }, () => this.#handler(job));
+    return held.attempt.within({ timeoutMs, late, onAbandoned }, () => this.#handler(job));
   }
 
   #fieldsOf({ from, offset, deliveryCount }: HeldRecord): LogFields {
@@ -532,6 +585,11 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
     if (message !== undefined) return message;
     throw new MoldauError('CORRUPT_MESSAGE', `the record at offset ${offset} cannot be read`, at);
   }
+}
+
+/** Whether the end of the handler counts. One that saw its signal abort may have left its work undone. */
+function mayReply({ attempt, outcome }: HeldRecord): boolean {
+  return outcome === undefined && !attempt.isInterrupted;
 }
 
 function asFailure(error: unknown): MoldauError {

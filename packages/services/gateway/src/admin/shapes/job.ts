@@ -56,7 +56,7 @@ export const JobFateQuery = z.object(JobRequest.shape);
 export const JobFate = z
   .object({
     job_id: z.string(),
-    state: z.enum([...JobState.options, 'done', 'failed', 'cancelled', 'finished', 'unknown']).openapi({
+    state: z.enum([...JobState.options, 'done', 'failed', 'cancelled', 'expired', 'finished', 'unknown']).openapi({
       description: '`finished`: it is no longer known how it ended. `unknown`: there is no such job, or no longer.',
     }),
     topic_name: z.string(),

@@ -1,7 +1,7 @@
 /** The rights that the senders and workers of a declared queue need (docs/reference/jobs.md#rights). */
 import { topicNameProblem } from '@moldau/base';
 import type { AclOperation } from '@moldau/client';
-import { scheduleTopicOf } from '@moldau/client/parts';
+import { replyTopicOf, scheduleTopicOf } from '@moldau/client/parts';
 import { usageError } from '../../cli-error.ts';
 import type { Context } from '../../context.ts';
 import type { QueueRole, Right } from '../../input/acl-rights.ts';
@@ -27,6 +27,8 @@ export function queueRights(
   const [topic, group, schedules] = [`topic:${queue.topic}`, `group:${queue.name}`, scheduleTopicOf(queue.name)];
   allow(topic, 'read', 'describe-configs');
   allow(group, 'read', 'describe-configs');
+  // Only the program knows whether the queue has results, so it creates that topic for a queue of the cluster file too.
+  allow(`topic:${replyTopicOf(queue.name)}`, role === 'send' ? 'read' : 'write', 'create');
   if (role === 'send') {
     allow(topic, 'write');
     allow(`topic:${schedules}`, 'read', 'write', 'create', 'describe-configs');

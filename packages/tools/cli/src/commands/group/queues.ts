@@ -68,11 +68,12 @@ export function stateOf(queue: QueueDescription): 'Stable' | 'Empty' | 'Unknown'
 
 /** Says on stderr what the columns do not show. */
 export function noteLosses(context: Context, { groupId, partitions }: QueueDescription): void {
-  const note = (name: 'deleted' | 'expiring' | 'unread', text: string): void => {
+  const note = (name: 'deleted' | 'expired' | 'expiring' | 'unread', text: string): void => {
     const count = partitions.reduce((sum, { counts }) => sum + (counts?.[name] ?? 0), 0);
     if (count > 0) context.note(`${groupId}: ${counted(count, 'job')} ${text}`);
   };
   note('deleted', 'did not finish before retention or a deletion of records');
+  note('expired', 'expired, because no worker finished before the timeout of the request');
   note('expiring', 'will be due only after retention.ms; raise it for the topic');
   note('unread', 'could not be read in time, and may be waiting or delayed');
 }

@@ -36,6 +36,9 @@ function isTrue(
       return isGivenUp(job);
     case 'cancelled':
       return jobs.mayBeAltered(job, 'cancel') && !job.hasLetter;
+    // The jobs of a simulation are no requests.
+    case 'expired':
+      return false;
     case 'finished':
     case 'unknown':
       return jobs.isSettled(job) && wallMs - job.timeMs >= jobs.fateWindowMs;

@@ -1,0 +1,33 @@
+import type { AbortSignalLike } from '@moldau/base';
+import type { Admin } from '../../admin/admin.ts';
+import type { TopicDescription } from '../../admin/calls/admin-types.ts';
+import { createTopicIfMissing } from '../../admin/setup/internal-topics.ts';
+import type { ClientParts } from '../../core/cluster/client-parts.ts';
+
+/** A caller reads one of these partitions, and so about this part of all replies. */
+export const REPLY_PARTITIONS = 8;
+
+/** A caller reads its reply as soon as it is written. The time of the broker keeps a worker's clock out of retention. */
+const CONFIGS = {
+  'cleanup.policy': 'delete',
+  'retention.ms': '300000',
+  'segment.ms': '300000',
+  'message.timestamp.type': 'LogAppendTime',
+};
+
+/** Returns the topic with the results of a queue's requests. No job can name another one. */
+export function replyTopicOf(queue: string): string {
+  return `${queue}.replies`;
+}
+
+/** Creates the topic unless it exists, with as many replicas as the topic of the jobs has. @throws MoldauError */
+export async function ensureReplyTopic(
+  { source, admin }: { readonly source: ClientParts; readonly admin: Admin },
+  { queue, jobs }: { readonly queue: string; readonly jobs: TopicDescription | undefined },
+  signal: AbortSignalLike,
+): Promise<void> {
+  const first = jobs?.partitions[0];
+  const replicationFactor = first && first.replicas.length - first.addingReplicas.length;
+  const topic = { name: replyTopicOf(queue), partitions: REPLY_PARTITIONS, replicationFactor, configs: CONFIGS };
+  await createTopicIfMissing({ ports: source.ports, admin: () => admin }, topic, { signal });
+}
