@@ -335,6 +335,8 @@ export const FOLDERS: Readonly<Record<string, Readonly<Record<string, readonly s
   client: {
     '.': [...BELOW_JOBS, 'jobs/**', 'keys/**'],
 
+    'keys/table': [...BELOW_JOBS, 'keys'],
+    'keys/lease': [...BELOW_JOBS, 'keys'],
     keys: ['core/**'],
 
     'jobs/outbox': [...BELOW_JOBS, 'jobs/queue', 'jobs/sending'],

@@ -82,6 +82,10 @@ import type { Job, RunningJob, TypedWorkerOptions, WorkerOptions, WorkerPeers } 
 import { KeyAccess } from './keys/key-access.ts';
 import { type KeyCodecs, keyedTopic } from './keys/keyed-topic.ts';
 import { Keys } from './keys/keys.ts';
+import type { Lease, LeaseOptions } from './keys/lease/lease-options.ts';
+import { runWithLease } from './keys/lease/run-with-lease.ts';
+import { Table } from './keys/table/table.ts';
+import type { TableOptions } from './keys/table/table-types.ts';
 import { Shutdown } from './shutdown.ts';
 
 export interface ClientOptions extends Pick<ClientSecurity, 'sasl'>, StandbyOptions {
@@ -319,6 +323,38 @@ export class Client {
     this.#throwIfClosed();
     warnOfUnknownOptions(this.#ports.logger, 'client.keys', codecs, { names: { key: true, value: true } });
     return new Keys(this.#keyAccess, keyedTopic(this.#ports.logger, topic, codecs));
+  }
+
+  /**
+   * Reads the last value of each key of a topic into memory, and resolves when the table has all that was acknowledged
+   * before the call. The table follows the topic until it or the client is closed. It needs no `keyIndex`, and works with
+   * any cluster. Keys and values have the types of a declared topic, or those of the codecs; without a codec, bytes.
+   *
+   * @throws MoldauError TABLE_FULL, BAD_RECORD, UNKNOWN_TOPIC_OR_PARTITION, INVALID_ARGUMENT, TIMED_OUT, ABORTED, CLOSED
+   */
+  table<K = Uint8Array, V = Uint8Array>(topic: string, options?: TableOptions & KeyCodecs<K, V>): Promise<Table<K, V>>;
+  table<Key, Value, ReadKey>(
+    topic: DeclaredTopic<Key, ReadKey, unknown, Value>,
+    options?: TableOptions,
+  ): Promise<Table<Key, Value, ReadKey>>;
+  async table(
+    topic: string | DeclaredTopic,
+    options: TableOptions & KeyCodecs<unknown, unknown> = {},
+  ): Promise<Table<unknown, unknown>> {
+    return await Table.open(this, this.#keyAccess, keyedTopic(this.#ports.logger, topic, options), options);
+  }
+
+  /**
+   * Waits until no other caller holds the lease with this name, and runs the function while it holds the lease itself. The
+   * function must stop when its signal aborts. A process that was frozen may still act once after that, so give the token to
+   * what it writes to. The call ends only after the function has. It creates the topic of the leases if that is missing.
+   *
+   * @throws the error of the function; MoldauError LEASE_LOST, also if the function has returned; UNSUPPORTED_VERSION,
+   * INVALID_ARGUMENT, and before the function has begun TIMED_OUT, ABORTED, CLOSED and the broker's rejections
+   */
+  async lease<T>(name: string, work: (lease: Lease) => T | Promise<T>, options: LeaseOptions = {}): Promise<T> {
+    this.#throwIfClosed();
+    return await runWithLease({ client: this, access: this.#keyAccess }, name, work, options);
   }
 
   /**

@@ -154,4 +154,7 @@ export type {
 export type * from './keys/key-types.ts';
 export type { KeyCodecs } from './keys/keyed-topic.ts';
 export { Keys } from './keys/keys.ts';
+export type { Lease, LeaseOptions } from './keys/lease/lease-options.ts';
+export { Table } from './keys/table/table.ts';
+export type * from './keys/table/table-types.ts';
 export { createClient, type NodeClientOptions, type RegistryOptions } from './node.ts';

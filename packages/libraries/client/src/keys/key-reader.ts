@@ -107,6 +107,10 @@ function passable(error: unknown, { topic }: KeyQuery): undefined {
   if (!(error instanceof MoldauError)) throw error;
   if (error.code === 'FAILOVER') return undefined;
   if (error.code !== 'UNSUPPORTED_VERSION') throw error;
+  throw clusterTooOld(topic, error);
+}
+
+export function clusterTooOld(topic: string, cause: MoldauError): MoldauError {
   const message = `reads by key, conditional appends and leases need ${requiredLevel(KEYS_LEVEL)}`;
-  throw new MoldauError('UNSUPPORTED_VERSION', message, { topic, cause: error });
+  return new MoldauError('UNSUPPORTED_VERSION', message, { topic, cause });
 }

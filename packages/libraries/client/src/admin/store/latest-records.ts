@@ -6,24 +6,21 @@ export class LatestRecords {
   readonly #records = new Map<string | bigint, Message>();
 
   add(message: Message): void {
-    const { key, value, headers, offset } = message;
+    const { key, offset } = message;
     const id = key?.join() ?? offset;
     this.#records.delete(id);
-    // The bytes are views, which would keep their whole fetch in memory.
-    this.#records.set(
-      id,
-      stringifiable({
-        ...message,
-        key: copyOf(key),
-        value: copyOf(value),
-        headers: headers.map((header) => ({ ...header, value: copyOf(header.value) })),
-      }),
-    );
+    this.#records.set(id, keptMessage(message));
   }
 
   values(): Iterable<Message> {
     return this.#records.values();
   }
+}
+
+/** Copies the bytes of a message. They are views, which would keep their whole fetch in memory. */
+export function keptMessage(message: Message): Message {
+  const headers = message.headers.map(({ name, value }) => ({ name, value: copyOf(value) }));
+  return stringifiable({ ...message, key: copyOf(message.key), value: copyOf(message.value), headers });
 }
 
 function copyOf(bytes: Uint8Array | null): Uint8Array | null {

@@ -1,13 +1,12 @@
 import { present } from '@moldau/base';
 import { LogTruncatedError, MissedDeletionsError, MoldauError } from '../../core/base/errors.ts';
 import type { Isolation } from '../../core/cluster/isolation.ts';
-import type { Consumer } from '../../core/consumer/consumer.ts';
 import type { Producer } from '../../core/producer/producer.ts';
 import type { ProducerOptions } from '../../core/producer/producer-options.ts';
 import type { Message, ProducerRecord } from '../../core/records/record.ts';
 import type { BaseClient } from '../base-client.ts';
-import { CopyHistory } from './copy-history.ts';
 import { LatestRecords } from './latest-records.ts';
+import { type TakeProgress, TopicFollower } from './topic-follower.ts';
 
 /** Options of a {@link TopicStore}. */
 export interface TopicStoreOptions {
@@ -38,53 +37,35 @@ export interface TopicStoreOptions {
 export class TopicStore {
   readonly #client: BaseClient;
   readonly #options: TopicStoreOptions;
-  #consumer: Consumer;
+  readonly #follower: TopicFollower;
   readonly #producer: Producer;
   /** All committed records below this offset are applied. */
   #appliedEnd = 0n;
-  /** Reports of the consumer with a new position. They also count while the topic is read again. */
-  #advanceCount = 0;
   /** Whether the state is still that of an earlier store. */
   #isInherited: boolean;
-  #isClosed = false;
-  #stop: { readonly error: unknown } | undefined;
-  #change: PromiseWithResolvers<void> = Promise.withResolvers();
 
   /** @throws MoldauError INVALID_ARGUMENT, CLOSED */
   constructor(client: BaseClient, options: TopicStoreOptions) {
     this.#client = client;
     this.#options = options;
     this.#isInherited = options.replacesState ?? false;
-    this.#consumer = this.#newConsumer();
+    this.#follower = new TopicFollower(client, {
+      topic: options.topic,
+      partition: 0,
+      begin: (isFirst) => this.#begin(isFirst && !this.#isInherited ? undefined : new LatestRecords()),
+      readsAgainAfter: (error) => error instanceof MissedDeletionsError && options.reset !== undefined,
+    });
     this.#producer = client.producer(options.producer);
   }
 
   /** Whether the state has stopped following the topic. All reads then throw the reason. */
   get isStopped(): boolean {
-    return this.#stop !== undefined;
+    return this.#follower.isStopped;
   }
 
   /** Applies records until the store or its client is closed. @throws MoldauError; the error of `apply` */
-  async follow(): Promise<void> {
-    const { topic } = this.#options;
-    try {
-      for (
-        let missed = await this.#read(this.#isInherited ? new LatestRecords() : undefined);
-        missed !== undefined;
-        missed = await this.#read(new LatestRecords())
-      ) {
-        this.#client.ports.logger.warn('store.reloading', { topic, reason: missed.message });
-        await this.#consumer.close();
-        if (this.#isClosed) break;
-        this.#consumer = this.#newConsumer();
-      }
-      this.#stop = { error: new MoldauError('CLOSED', `the reader of the topic ${topic} is closed`, { topic }) };
-    } catch (error) {
-      this.#stop = { error };
-      throw error;
-    } finally {
-      this.#notify();
-    }
+  follow(): Promise<void> {
+    return this.#follower.follow();
   }
 
   /** Requests the end of the topic. With `read-committed` it is before the first open transaction. @throws MoldauError */
@@ -117,22 +98,8 @@ export class TopicStore {
   }
 
   /** Waits until the state meets a condition. Returns false after the timeout. @throws the reason why the store stopped */
-  async until(isReached: () => boolean, timeoutMs: number): Promise<boolean> {
-    let isLate = false;
-    const timer = this.#client.ports.timers.after(timeoutMs, () => {
-      isLate = true;
-      this.#notify();
-    });
-    try {
-      for (;;) {
-        if (this.#stop !== undefined) throw this.#stop.error;
-        if (isReached()) return true;
-        if (isLate) return false;
-        await this.#change.promise;
-      }
-    } finally {
-      timer.cancel();
-    }
+  until(isReached: () => boolean, timeoutMs: number): Promise<boolean> {
+    return this.#follower.until(isReached, { timeoutMs });
   }
 
   /** Resolves with the offset of the record when it is acknowledged; -1 if the broker names none. @throws MoldauError */
@@ -153,63 +120,37 @@ export class TopicStore {
 
   /** Delivers the records that are being written, unless `drain` is false, and ends {@link follow}. */
   async close(options: { readonly drain?: boolean } = {}): Promise<void> {
-    this.#isClosed = true;
-    await Promise.all([this.#producer.close(options), this.#consumer.close()]);
+    await Promise.all([this.#producer.close(options), this.#follower.close()]);
   }
 
-  #newConsumer(): Consumer {
-    const at = { topic: this.#options.topic, partition: 0 };
-    const history = new CopyHistory(this.#client, at);
-    return this.#client.consumer({ assignments: [{ ...at, from: 'earliest' }], history: () => history });
-  }
-
-  /**
-   * Reads until the consumer is closed, or returns why the topic must be read again.
-   *
-   * @param anew collects the records that replace the state, once they reach the end of the topic
-   */
-  async #read(anew: LatestRecords | undefined): Promise<MissedDeletionsError | undefined> {
+  /** @param anew collects the records that replace the state, once they reach the end of the topic */
+  #begin(anew: LatestRecords | undefined): TakeProgress {
     const { apply, reset, topic } = this.#options;
-    let [collected, position] = [anew, 0n];
+    let collected = anew;
     let end: bigint | undefined;
-    try {
-      for await (const { messages, nextOffset, highWatermark } of this.#consumer.progress()) {
-        for (const message of messages) {
-          if (collected === undefined) apply(message, false);
-          else collected.add(message);
-        }
-        if (highWatermark >= this.#appliedEnd) end ??= highWatermark;
-        // The consumer of an empty topic learns no high watermark.
-        else if (this.#isInherited && nextOffset >= (await this.endOffset('read-committed'))) end = nextOffset;
-        if (collected !== undefined && end !== undefined && nextOffset >= end) {
-          reset?.();
-          for (const message of collected.values()) apply(message, message.offset < this.#appliedEnd);
-          collected = undefined;
-          this.#isInherited = false;
-          this.#client.ports.logger.info('store.reloaded', { topic });
-        }
-        if (collected === undefined) this.#appliedEnd = nextOffset;
-        if (nextOffset > position) this.#advanceCount++;
-        position = nextOffset;
-        this.#notify();
+    return async ({ messages, nextOffset, highWatermark }) => {
+      for (const message of messages) {
+        if (collected === undefined) apply(message, false);
+        else collected.add(message);
       }
-      return undefined;
-    } catch (error) {
-      if (error instanceof MissedDeletionsError && reset !== undefined) return error;
-      throw error;
-    }
+      if (highWatermark >= this.#appliedEnd) end ??= highWatermark;
+      // The consumer of an empty topic learns no high watermark.
+      else if (this.#isInherited && nextOffset >= (await this.endOffset('read-committed'))) end = nextOffset;
+      if (collected !== undefined && end !== undefined && nextOffset >= end) {
+        reset?.();
+        for (const message of collected.values()) apply(message, message.offset < this.#appliedEnd);
+        collected = undefined;
+        this.#isInherited = false;
+        this.#client.ports.logger.info('store.reloaded', { topic });
+      }
+      if (collected === undefined) this.#appliedEnd = nextOffset;
+    };
   }
 
-  async #readTo(end: bigint, firstTimeoutMs: number): Promise<void> {
-    const { topic, timeoutMs, progressRestartsTimeout } = this.#options;
+  #readTo(end: bigint, leftMs: number): Promise<void> {
+    const { timeoutMs, progressRestartsTimeout: restarts = false } = this.#options;
     const isRead = (): boolean => !this.#isInherited && this.#appliedEnd >= end;
-    for (let waitMs = firstTimeoutMs; ; waitMs = timeoutMs) {
-      const countMax = progressRestartsTimeout ? this.#advanceCount : Infinity;
-      if (!(await this.until(() => isRead() || this.#advanceCount > countMax, waitMs))) break;
-      if (isRead()) return;
-    }
-    const message = `the topic ${topic} was not read to its end within ${Math.ceil(timeoutMs)} ms: the cluster does not respond, or a transaction is still open`;
-    throw new MoldauError('TIMED_OUT', message, { topic });
+    return this.#follower.untilRead(isRead, { timeoutMs, leftMs, restarts });
   }
 
   /**
@@ -221,10 +162,5 @@ export class TopicStore {
     const { topic } = this.#options;
     const message = `the topic ${topic} has lost records that this process has read: it ends at ${offset}, not ${appliedEnd}; restart the process`;
     throw new LogTruncatedError(message, { topic, partition: 0, divergentOffset: offset });
-  }
-
-  #notify(): void {
-    this.#change.resolve();
-    this.#change = Promise.withResolvers();
   }
 }

@@ -24,6 +24,8 @@ import {
  * - `QUEUE_FULL`: a declared queue takes no jobs, or no delayed ones, until workers have finished some. Nothing was stored.
  * - `CONFLICT`: a key does not have the version that the caller has named. Nothing was written.
  * - `JOB_FAILED`: the job of a request has failed for good. The message is the error of its handler.
+ * - `TABLE_FULL`: the rows of a table need more memory than its limit.
+ * - `LEASE_LOST`: a lease has ended before its function did, so another holder may have run meanwhile.
  * - `LOG_TRUNCATED`: the log no longer contains records that this consumer has delivered.
  * - `NO_COMMITTED_OFFSET`: the group has no committed offset for a partition, and `autoOffsetReset` is `none`.
  */
@@ -42,6 +44,8 @@ export type ClientErrorCode =
   | 'QUEUE_FULL'
   | 'CONFLICT'
   | 'JOB_FAILED'
+  | 'TABLE_FULL'
+  | 'LEASE_LOST'
   | 'LOG_TRUNCATED'
   | 'NO_COMMITTED_OFFSET';
 
@@ -189,6 +193,8 @@ function isCodeRetriable(code: ClientErrorCode): boolean {
     case 'QUEUE_FULL':
     case 'CONFLICT':
     case 'JOB_FAILED':
+    case 'TABLE_FULL':
+    case 'LEASE_LOST':
     case 'NO_COMMITTED_OFFSET':
       return false;
     default:
