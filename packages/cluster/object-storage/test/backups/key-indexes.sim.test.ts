@@ -56,6 +56,7 @@ describe.each([
     await turnTo(world, topic);
     expect(topicConfig(world.image, topic)).toMatchObject({ keyIndex, isResident: true, retentionMs: -1 });
     expect(await world.read()).toEqual(kept);
+    expect(await world.settle(world.admin.compareReplicas({ topic, partition: 0 }))).toMatchObject({ result: 'same' });
   }
 
   test('a restored cluster gets all records onto its disks, and erases what the point had not yet', async () => {

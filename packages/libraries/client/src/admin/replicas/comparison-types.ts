@@ -46,7 +46,7 @@ export interface BucketComparison {
 /** Something that a consumer with `read_committed` gets from one replica, and not from another. */
 export interface ReplicaDifference {
   /**
-   * - `key`: the last value of a key in a compacted topic.
+   * - `key`: the last value of a key in a compacted topic; in a history, any value since the key's last tombstone.
    * - `record`: the record at one offset.
    * - `open-transaction`: a transaction that has ended on other replicas. Consumers cannot read beyond its start.
    */

@@ -181,14 +181,19 @@ async function eventOf({ topic, limits, record, timestamp }: Draft): Promise<Out
   const fields = await record.pending;
   if (fields instanceof MoldauError) throw fields;
   const data = { ...record.data, ...fields };
-  const { batchBytesMax, partitionCount, isCompacted } = await limits.get();
+  const { batchBytesMax, partitionCount, isCompacted, hasKeyIndex } = await limits.get();
   if (isCompacted && data.key === null)
     throw new MoldauError('BAD_RECORD', `topic ${topic} is compacted, so each event needs a key`, { topic });
+  if (hasKeyIndex && record.partition !== undefined) {
+    const message = `topic ${topic} has key.index, so the key of an event chooses its partition: leave out the partition`;
+    throw new MoldauError('INVALID_ARGUMENT', message, { topic });
+  }
   const bytes = BATCH_HEADER_BYTES + recordBytesMax({ ...data, headers: [...data.headers, ID_HEADER] });
   if (bytes > batchBytesMax) {
     const message = `an event of about ${bytes} bytes is too large for topic ${topic}, whose max.message.bytes is ${batchBytesMax}`;
     throw new MoldauError('MESSAGE_TOO_LARGE', message, { topic });
   }
+  if (hasKeyIndex) return { ...data, topic, timestamp, partition: undefined };
   const partitionKey = limits.queue ? jobPartitionKey({ rules: limits.queue }, record) : record.partitionKey;
   return { ...data, topic, timestamp, partition: partitionOf(topic, { ...record, partitionKey }, partitionCount) };
 }

@@ -16,6 +16,8 @@ interface Limits {
   readonly batchBytesMax: number;
   readonly partitionCount: number | undefined;
   readonly isCompacted: boolean;
+  /** Whether each key must be in the partition of its hash. */
+  readonly hasKeyIndex: boolean;
 }
 
 interface Parts {
@@ -50,7 +52,7 @@ export class TopicLimits {
         }),
       ),
       partitionCount: partitions,
-      isCompacted: topicCompaction((name) => configs?.[name]) !== 'none',
+      ...keyRules((name) => configs?.[name]),
     };
   }
 
@@ -109,11 +111,19 @@ export class TopicLimits {
     const [configs] = (await unlessWithheld(admin.describeConfigs([{ type: 'topic', name }]))) ?? [];
     const configOf = (config: string) => configs?.entries.find((entry) => entry.name === config)?.value;
     return {
+      ...this.#limits,
       batchBytesMax: Number(configOf('max.message.bytes') ?? this.#limits.batchBytesMax),
       partitionCount: found.partitions.length,
-      isCompacted: configs === undefined ? this.#limits.isCompacted : topicCompaction(configOf) !== 'none',
+      ...(configs && keyRules(configOf)),
     };
   }
+}
+
+function keyRules(configOf: (name: string) => string | undefined): Pick<Limits, 'isCompacted' | 'hasKeyIndex'> {
+  return {
+    isCompacted: topicCompaction(configOf) !== 'none',
+    hasKeyIndex: (configOf('key.index') ?? 'none') !== 'none',
+  };
 }
 
 function isOutage(error: unknown): error is MoldauError {

@@ -23,6 +23,10 @@ describeOnCluster('outbox', (cluster) => {
     const profiles = defineTopic('profiles', { value: z.string() });
     await client.ensureTopic({ ...profiles, configs: { 'cleanup.policy': 'compact' } });
     await expect(outbox.send(sql, profiles, { value: 'a' })).rejects.toThrow('each event needs a key');
+    const accounts = defineTopic('accounts', { value: z.string(), keyIndex: 'history' });
+    await client.ensureTopic(accounts);
+    await expect(outbox.send(sql, accounts, { value: 'a' })).rejects.toThrow('each event needs a key');
+    await expect(outbox.send(sql, accounts, { key: 'k', value: 'a', partition: 0 })).rejects.toThrow('has key.index');
     expect(sql).not.toHaveBeenCalled();
     expect(() => client.outbox({ table: 'a; DROP TABLE b' })).toThrow('SCHEMA.TABLE');
   });
