@@ -40,6 +40,8 @@ test('stored node: a killed node of 0.3.0 opens with all that it had', async () 
   await using client = createClient({ bootstrap: [grpc] });
   await expectContents(client, grpc);
   await expectQueues(client, grpc);
+  const quotes = client.queue(defineQueue('quotes', { value: string(), result: string() }));
+  await expect(quotes.request('price')).rejects.toThrow('metadata.version 19');
 
   expect(await read(grpc, 'orders', '--isolation', 'read-uncommitted')).toBe('plain aborted committed journaled open');
   // This id has the open transaction, unless that has timed out.

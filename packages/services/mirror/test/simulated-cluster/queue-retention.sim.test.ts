@@ -1,4 +1,4 @@
-import { Client, string } from '@moldau/client';
+import { Client, defineQueue, string } from '@moldau/client';
 import { expect, test } from 'vitest';
 import { MirrorWorld, values } from './mirror-world.ts';
 
@@ -63,4 +63,25 @@ test('declared queue: many retries keep their attempts in a failover', () =>
     await world.sleep(5_000);
     await world.failOver(false);
     expect((await west.admin.listJobs(query)).jobs).toEqual(jobs);
+  }));
+
+test('declared queue: requests expire across a failover, and their caller goes on in the standby', () =>
+  MirrorWorld.run({}, async (world) => {
+    const { east, west, ports } = world;
+    const declared = defineQueue('t', { value: string(), result: string() });
+    const queue = new Client(ports, { bootstrap: east.grpc, standby: west.grpc }).queue(declared);
+    await east.client.ensureQueue(declared);
+    await expect(queue.request('late', { timeout: '1s' })).rejects.toMatchObject({ code: 'TIMED_OUT' });
+    const interrupted = queue.request('interrupted', { timeout: '1h' }).catch((error: unknown) => error);
+    await world.link({ copiesQueues: true });
+    world.copier();
+    await world.sleep(3_000);
+    await world.failOver(false);
+    const ran: string[] = [];
+    west.client.worker(declared, {}, ({ value }) => `${ran.push(value)}`);
+    await queue.send('plain');
+    expect(await interrupted).toMatchObject({ code: 'OUTCOME_UNKNOWN' });
+    expect(await queue.request('next')).toBe('3');
+    expect(ran).toEqual(['interrupted', 'plain', 'next']);
+    expect(await queue.job('@0:0')).toMatchObject({ state: 'expired' });
   }));

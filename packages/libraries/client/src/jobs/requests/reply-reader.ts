@@ -8,7 +8,7 @@ import type { Message } from '../../core/records/record.ts';
 import { REPLY_PARTITIONS } from './reply-topic.ts';
 import type { ReplyAddress } from './request-records.ts';
 
-/** Time for which a reader without requests stays open for the next one. It keeps the process alive for so long. */
+/** Time for which a reader without requests stays open for the next one. Meanwhile it gets the replies of others. */
 const IDLE_MS = 1_000;
 /** Time in which every broker learns of a new topic. */
 const TOPIC_TIMEOUT_MS = 5_000;
@@ -91,7 +91,10 @@ export class ReplyReader {
         for (const message of messages)
           if (message.key !== null) this.#waiting.get(utf8DecodeLossy(message.key))?.resolve(message);
     } catch (cause) {
-      throw stay?.aborted ? new MoldauError('FAILOVER', 'the client has moved to its standby', { cause }) : cause;
+      if (stay?.aborted) throw new MoldauError('FAILOVER', 'the client has moved to its standby', { cause });
+      if (!(cause instanceof MoldauError && cause.code === 'UNKNOWN_TOPIC_OR_PARTITION')) throw cause;
+      const message = `topic ${this.#topic} was deleted: call client.ensureQueue to create it again`;
+      throw new MoldauError(cause.code, message, { topic: this.#topic, cause });
     }
     this.close();
   }

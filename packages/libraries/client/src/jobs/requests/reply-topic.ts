@@ -1,7 +1,8 @@
 import type { AbortSignalLike } from '@moldau/base';
 import type { Admin } from '../../admin/admin.ts';
 import type { TopicDescription } from '../../admin/calls/admin-types.ts';
-import { createTopicIfMissing } from '../../admin/setup/internal-topics.ts';
+import { createInternalTopics } from '../../admin/setup/internal-topics.ts';
+import { MoldauError, unlessError } from '../../core/base/errors.ts';
 import type { ClientParts } from '../../core/cluster/client-parts.ts';
 
 /** A caller reads one of these partitions, and so about this part of all replies. */
@@ -26,8 +27,15 @@ export async function ensureReplyTopic(
   { queue, jobs }: { readonly queue: string; readonly jobs: TopicDescription | undefined },
   signal: AbortSignalLike,
 ): Promise<void> {
+  const name = replyTopicOf(queue);
+  const [found] = (await unlessError('UNKNOWN_TOPIC_OR_PARTITION', admin.describeTopics([name], { signal }))) ?? [];
+  if (found !== undefined) {
+    if (found.partitions.length >= REPLY_PARTITIONS) return;
+    const message = `topic ${name} needs ${REPLY_PARTITIONS} partitions for the replies: delete it, or rename the queue if the topic has another use`;
+    throw new MoldauError('INVALID_CONFIG', message, { topic: name });
+  }
   const first = jobs?.partitions[0];
   const replicationFactor = first && first.replicas.length - first.addingReplicas.length;
-  const topic = { name: replyTopicOf(queue), partitions: REPLY_PARTITIONS, replicationFactor, configs: CONFIGS };
-  await createTopicIfMissing({ ports: source.ports, admin: () => admin }, topic, { signal });
+  const topic = { name, partitions: REPLY_PARTITIONS, replicationFactor, configs: CONFIGS };
+  await createInternalTopics({ ports: source.ports, admin: () => admin }, [topic], { signal });
 }

@@ -229,13 +229,15 @@ test('request: a worker on the topic with kafka:// lets jobs expire', () =>
     expect(ran).toEqual(['plain']);
   }));
 
-test('request: ids, delays and queues without a result are refused', () =>
+test('request: ids, delays, a queue without a result and a foreign topic for the replies are refused', () =>
   world.asAdmin(async (client) => {
     const queue = client.queue(queueOf('refusing'));
     const request = (options: JobOptions): Promise<string> => queue.request('job', options);
     await expect(request({ id: 'a' })).rejects.toThrow('put an idempotency key into its value');
     await expect(request({ delay: '1s' })).rejects.toThrow('use queue.send');
     await expect(queue.request('job', { timeout: '2d' })).rejects.toThrow('timeout is "2d"');
+    await client.admin().createTopics([{ name: 'refusing.replies', partitions: 1 }]);
+    await expect(queue.request('job')).rejects.toThrow('needs 8 partitions for the replies');
     const plain = client.queue(defineQueue('plain', { value: json<number>() }));
     await expect(plain.request(1)).rejects.toThrow('give defineQueue a schema or a codec as result');
   }));
