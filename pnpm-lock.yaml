@@ -236,6 +236,9 @@ importers:
       '@moldau/kafka-protocol':
         specifier: workspace:*
         version: link:../../foundation/kafka-protocol
+      '@moldau/keys':
+        specifier: workspace:*
+        version: link:../keys
       '@moldau/log':
         specifier: workspace:*
         version: link:../log
@@ -334,6 +337,34 @@ importers:
       re2js:
         specifier: 'catalog:'
         version: 2.13.1
+
+  packages/cluster/keys:
+    dependencies:
+      '@moldau/base':
+        specifier: workspace:*
+        version: link:../../foundation/base
+      '@moldau/log':
+        specifier: workspace:*
+        version: link:../log
+      '@moldau/metadata':
+        specifier: workspace:*
+        version: link:../metadata
+      '@moldau/proto':
+        specifier: workspace:*
+        version: link:../../foundation/proto
+      '@moldau/records':
+        specifier: workspace:*
+        version: link:../../foundation/records
+    devDependencies:
+      '@moldau/broker':
+        specifier: workspace:*
+        version: link:../broker
+      '@moldau/kafka-protocol':
+        specifier: workspace:*
+        version: link:../../foundation/kafka-protocol
+      '@moldau/sim-host':
+        specifier: workspace:*
+        version: link:../../verification/sim-host
 
   packages/cluster/log:
     dependencies:

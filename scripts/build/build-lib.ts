@@ -65,7 +65,7 @@ const SHARED: readonly { readonly name: string; readonly modules: RegExp }[] = [
   { name: 'object-storage', modules: /^object-storage\// },
   { name: 'monitoring', modules: /^monitoring\// },
   { name: 'queues', modules: /^queues\// },
-  { name: 'broker', modules: /^broker\// },
+  { name: 'broker', modules: /^(broker|keys)\// },
   {
     name: 'supervisor',
     modules: /^(local-cluster\/|server\/src\/(index|entry-file|node-file))/,

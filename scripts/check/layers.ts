@@ -98,10 +98,16 @@ export const LAYERS: Readonly<Record<string, Layer>> = {
     npm: [],
     tests: ['broker', 'client', 'kafka-protocol'],
   },
+  keys: {
+    workspace: ['base', 'log', 'metadata', 'proto', 'records'],
+    npm: [],
+    tests: ['broker', 'kafka-protocol'],
+  },
   broker: {
     workspace: [
       'base',
       'coordinators',
+      'keys',
       'log',
       'metadata',
       'proto',
@@ -384,6 +390,11 @@ export const FOLDERS: Readonly<Record<string, Readonly<Record<string, readonly s
     transactions: ['runtime'],
     share: ['runtime'],
     runtime: [],
+  },
+  keys: {
+    appends: ['indexing'],
+    reads: ['indexing'],
+    indexing: [],
   },
   monitoring: {
     problems: ['series', 'timeline', 'reports', 'lag'],

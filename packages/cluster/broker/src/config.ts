@@ -79,6 +79,8 @@ export interface BrokerConfig extends CoordinatorsConfig {
   readonly seriesStepMs?: number | undefined;
   /** Interval between retention checks. Default 30 s. */
   readonly retentionCheckMs?: number;
+  /** Records after which an index of keys writes them to its disk. Default 32,768. */
+  readonly keyRunRecordsMax?: number;
   /** Maximum time that {@link Broker.close} waits for leadership to move. Default 10 s. */
   readonly controlledShutdownMs?: number;
   /** Simulation only. */

@@ -7,6 +7,7 @@
 
 import type { BrokerEpoch, Logger, NodeId, Ports } from '@moldau/base';
 import { Coordinators, outageProblem, type StorageMetadata } from '@moldau/coordinators';
+import { Keys } from '@moldau/keys';
 import { brokerDynamicConfig, demotionScope, domainsIn, zonesIn } from '@moldau/metadata';
 import {
   BrokerProblems,
@@ -62,6 +63,7 @@ import { Departures } from './requests/departures.ts';
 import { Durations } from './requests/durations.ts';
 import { ClientGroups } from './requests/groups/client-groups.ts';
 import { queuesView } from './requests/groups/queues-view.ts';
+import { keysView } from './requests/keys-view.ts';
 import { checkCurrent } from './requests/leadership.ts';
 import { InFlightBytes } from './requests/limits/in-flight-bytes.ts';
 import { BatchPreparation } from './requests/produce/batch-preparation.ts';
@@ -304,7 +306,7 @@ function wirePartitionContext(
     reports,
     witness,
   }: Parts<'observer' | 'timeline' | 'proposer' | 'reports' | 'witness'>,
-  later: Later<'client' | 'replicas'>,
+  later: Later<'client' | 'replicas' | 'keys'>,
 ): Parts<'quotas' | 'partitions'> {
   const dynamicConfig = () => brokerDynamicConfig(observer.image, nodeId);
   const quotas = new ReplicationQuotas(ports, dynamicConfig);
@@ -346,6 +348,7 @@ function wirePartitionContext(
     propose: (partition) => proposer.propose(partition),
     reportDamage: ({ topicId, partition }) => reports.add(topicId, partition, 'damaged'),
     changed: (partition) => later().replicas.changed(partition),
+    indexNeedsTombstonesFrom: (partition) => later().keys.needsTombstonesFrom(partition),
   };
   return { quotas, partitions };
 }
@@ -392,12 +395,14 @@ function wireStrays(
 function wireReplicas(
   { ports, logger, config, directories, releases }: Basics,
   parts: Parts<'partitions' | 'cordons' | 'coordinators' | 'tiering' | 'reports'>,
-  later: Later<'client' | 'moves'>,
+  later: Later<'client' | 'moves' | 'keys'>,
 ): ReplicaManager {
   const { partitions, cordons, coordinators, tiering, reports } = parts;
   return new ReplicaManager(ports, logger, config.nodeId, partitions, directories, {
     placesFor: (replica) => cordons.placesFor(replica),
     lost: (replica) => later().moves.replicaLost(replica),
+    opened: (partition) => later().keys.open(partition),
+    closed: (partition) => later().keys.forget(partition),
     follows: (partition) => later().client.follow(partition),
     unfollows: (partition) => later().client.unfollow(partition),
     leads: (partition) => {
@@ -451,10 +456,10 @@ function wireReplication(
 
 /** The parts that serve the requests of clients. */
 function wireRequests(
-  { ports, logger, config, link, turn, diskReads, peerSilence }: Basics,
+  { ports, logger, config, link, turn, diskReads, peerSilence, disks, directories }: Basics,
   parts: Parts<'observer' | 'timeline' | 'coordinators' | 'producerIds' | 'replicas'>,
   later: Later<'activation'>,
-): Parts<'clientQuotas' | 'requests' | 'share'> {
+): Parts<'clientQuotas' | 'requests' | 'share' | 'keys'> {
   const { observer, timeline, coordinators, producerIds, replicas } = parts;
   const { clock, checksum, timers, stopProcess } = ports;
   const clientQuotas = new ClientQuotaManager(
@@ -475,6 +480,7 @@ function wireRequests(
     cacheReads: new DiskReads(),
     produced: new CountsByName(),
     queues: () => share,
+    keys: () => keys,
     preparation: new BatchPreparation(ports),
     validation: new SchemaValidation(ports, config.recordValidator),
     starts: new TransactionStarts(),
@@ -499,7 +505,9 @@ function wireRequests(
     },
   );
   const share = new Queues(view, coordinators.shareStates, coordinators.shareSettings);
-  return { clientQuotas, requests, share };
+  const storage = { disk: disks.disk, random: ports.random, directories: () => directories.online };
+  const keys = new Keys(keysView(requests, storage), config.keyRunRecordsMax);
+  return { clientQuotas, requests, share, keys };
 }
 
 function wireMonitoring(

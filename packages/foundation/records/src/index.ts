@@ -118,7 +118,7 @@ export {
 export { letterTimestamp } from './letter-timestamp.ts';
 export { isProducerReset, producerResetBatch, RESET_PRODUCER_ID } from './producer-reset.ts';
 export { type CopyProgress, cleanOffsetAfterRead, continuesHistory, type PurgeState } from './purge.ts';
-export type { RecordData, RecordHeader } from './record.ts';
+export { type RecordData, type RecordHeader, readRecord } from './record.ts';
 export { RecordCursor } from './record-cursor.ts';
 export { type WalkedRecord, walkRecords } from './record-walk.ts';
 export { regularRecords } from './regular-records.ts';

@@ -59,6 +59,13 @@ export class RecordCursor {
     this.#checkEnd();
   }
 
+  /** Whether the current header has this name. */
+  isNamed(name: Uint8Array): boolean {
+    if (this.keyBytes !== name.length) return false;
+    for (let at = 0; at < name.length; at++) if (this.#bytes[this.keyStart + at] !== name[at]) return false;
+    return true;
+  }
+
   /** @throws MalformedBytesError if bytes follow the current record */
   finish(): void {
     const leftBytes = this.#bytes.length - this.end;

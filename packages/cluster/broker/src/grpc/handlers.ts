@@ -5,6 +5,7 @@ import { fetchHandler } from './fetch-stream.ts';
 import { findCoordinatorHandler } from './find-coordinator.ts';
 import { forwardedHandlers } from './forwarded-requests.ts';
 import { groupHandlers } from './group-requests.ts';
+import { readKeysHandler } from './key-requests.ts';
 import { markerHandler } from './marker-requests.ts';
 import { metadataHandlers } from './metadata-requests.ts';
 import { mirrorHandlers } from './mirror-requests.ts';
@@ -19,6 +20,7 @@ export function grpcHandlers(services: Services, timers: Timers): RpcHandler[] {
   return [
     produceHandler(services),
     fetchHandler(services),
+    readKeysHandler(services),
     ...offsetHandlers(services, timers),
     markerHandler(requests),
     describeConfigsHandler(services),

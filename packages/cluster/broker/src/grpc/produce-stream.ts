@@ -17,6 +17,7 @@ import {
   type ProduceRequest,
   type ProduceResponse,
   ProduceResult,
+  type Verdicts,
 } from '@moldau/proto';
 import type { Access } from '../access/authorization/access.ts';
 import type { QuotaClient } from '../access/quotas/client-limit.ts';
@@ -25,6 +26,7 @@ import type { Partition, ProduceWait } from '../partitions/partition.ts';
 import type { Durations } from '../requests/durations.ts';
 import { leaderInstead } from '../requests/leadership.ts';
 import type { ConnectionBytes } from '../requests/limits/in-flight-bytes.ts';
+import type { AdmissionReport } from '../requests/produce/admission.ts';
 import {
   afterAppend,
   BATCH_OVERHEAD_BYTES,
@@ -43,6 +45,7 @@ import type { TurnTask } from '../turn.ts';
  * too.
  */
 const RESULT_BYTES = 128;
+const INDEX_BYTES = 8;
 
 /** A batch that waits for replication. This is the only object that is allocated for it. */
 interface PendingProduce extends ProduceWait {
@@ -50,14 +53,17 @@ interface PendingProduce extends ProduceWait {
   readonly bytes: number;
   readonly startedMs: number;
   readonly jobIds: JobIdCheck | undefined;
+  readonly verdicts: Verdicts | undefined;
 }
 
 export function produceHandler(services: Services): RpcHandler {
   return streamHandler(ApiService.produce, (stream, call) => new ProduceStream(services, stream, call));
 }
 
-function duplicatesBytes(jobIds: JobIdCheck | undefined): number {
-  return RESULT_BYTES * (jobIds?.duplicates.length ?? 0);
+/** Returns the memory of what a result says about single records. */
+function reportBytes({ jobIds, verdicts }: AdmissionReport): number {
+  const indexCount = verdicts === undefined ? 0 : verdicts.conflicts.length + verdicts.unknown.length;
+  return RESULT_BYTES * (jobIds?.duplicates.length ?? 0) + indexCount * INDEX_BYTES;
 }
 
 /** The stream of one producer. All responses of a turn leave in one message. */
@@ -113,7 +119,10 @@ class ProduceStream implements RpcStreamEvents<ProduceRequest>, TurnTask {
     // released below.
     this.#throttle.timed(this.#client, () => {
       for (const item of request.items)
-        this.#produce({ ...item, records: new Uint8Array(item.records), earlier: this.#earlier, clientId }, startedMs);
+        this.#produce(
+          { ...item, records: new Uint8Array(item.records), earlier: this.#earlier, clientId, takesVerdicts: true },
+          startedMs,
+        );
     });
     release(memory);
   }
@@ -144,7 +153,7 @@ class ProduceStream implements RpcStreamEvents<ProduceRequest>, TurnTask {
   }
 
   produced(wait: ProduceWait, partition: Partition, error: ErrorCode | undefined): void {
-    const { correlation, bytes, baseOffset, startedMs, jobIds } = wait as PendingProduce;
+    const { correlation, bytes, baseOffset, startedMs, jobIds, verdicts } = wait as PendingProduce;
     this.#durations.observe(this.#context.clock.nowMs() - startedMs);
     this.#inFlight.remove(bytes);
     const { topicId, partition: number } = partition;
@@ -157,7 +166,7 @@ class ProduceStream implements RpcStreamEvents<ProduceRequest>, TurnTask {
     }
     const logStartOffset = partition.history.startOffset ?? -1;
     const acknowledged = partition.replicatedAs(wait.requiredOffset);
-    this.#answer(ProduceResult.create({ correlation, baseOffset, logStartOffset, acknowledged, jobIds }));
+    this.#answer(ProduceResult.create({ correlation, baseOffset, logStartOffset, acknowledged, jobIds, verdicts }));
   }
 
   #hold(isHeld: boolean): void {
@@ -194,15 +203,15 @@ class ProduceStream implements RpcStreamEvents<ProduceRequest>, TurnTask {
       this.#reject(item, outcome);
       return;
     }
-    const { partition, baseOffset, jobIds } = outcome;
+    const { partition, baseOffset, jobIds, verdicts } = outcome;
     if (outcome.kind === 'done') {
       const { acknowledged } = outcome;
       if (acknowledged === undefined) return;
       const logStartOffset = partition.history.startOffset ?? -1;
-      this.#answer(ProduceResult.create({ correlation, baseOffset, logStartOffset, acknowledged, jobIds }));
+      this.#answer(ProduceResult.create({ correlation, baseOffset, logStartOffset, acknowledged, jobIds, verdicts }));
       return;
     }
-    const bytes = item.records.length + BATCH_OVERHEAD_BYTES + duplicatesBytes(jobIds);
+    const bytes = item.records.length + BATCH_OVERHEAD_BYTES + reportBytes(outcome);
     const { requiredOffset, deadlineMs } = outcome;
     const pending: PendingProduce = {
       requiredOffset,
@@ -213,6 +222,7 @@ class ProduceStream implements RpcStreamEvents<ProduceRequest>, TurnTask {
       bytes,
       startedMs,
       jobIds,
+      verdicts,
     };
     this.#inFlight.add(bytes);
     partition.awaitReplication(pending);
@@ -240,7 +250,7 @@ class ProduceStream implements RpcStreamEvents<ProduceRequest>, TurnTask {
   #answer(result: ProduceResult): void {
     if (this.#closed) return;
     this.#results.push(result);
-    let bytes = RESULT_BYTES + duplicatesBytes(result.jobIds);
+    let bytes = RESULT_BYTES + reportBytes(result);
     for (const { message } of result.recordErrors) bytes += RESULT_BYTES + message.length;
     this.#resultBytes += bytes;
     this.#inFlight.add(bytes);

@@ -1,5 +1,6 @@
 import type { KeyValueStore, Logger, Ports } from '@moldau/base';
 import type { Coordinators } from '@moldau/coordinators';
+import type { Keys } from '@moldau/keys';
 import type { ClusterImage, MetadataStore } from '@moldau/metadata';
 import type { BrokerProblems, BrokerReports, BrokerSeries, BrokerTimeline, GroupLag } from '@moldau/monitoring';
 import type { StorageCoordination, Tiering } from '@moldau/object-storage';
@@ -81,6 +82,7 @@ export interface BrokerParts extends OpenedBroker {
   readonly coordinators: Coordinators;
   readonly requests: RequestContext;
   readonly share: Queues;
+  readonly keys: Keys;
   /** What connectors, applications and mirrors report. */
   readonly workReports: BrokerReports;
   readonly audit: AuditLog;

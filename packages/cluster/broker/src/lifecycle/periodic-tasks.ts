@@ -22,6 +22,7 @@ export function startPeriodicTasks(recurring: Recurring, parts: BrokerParts, upk
     upkeep.followRequests();
     parts.workReports.tick();
     parts.share.sweepIds();
+    parts.keys.tick();
   });
   recurring.every(parts.config.retentionCheckMs ?? RETENTION_CHECK_MS, () => upkeep.applyRetention());
   recurring.every(REOPEN_MS, () => upkeep.retryOffline());

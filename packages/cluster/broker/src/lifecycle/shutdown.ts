@@ -92,6 +92,7 @@ export class Shutdown {
     await parts.cordons.marking;
     await upkeep.reopening;
     await parts.strays.close();
+    await parts.keys.close();
     await Promise.all([parts.disks.close(), parts.directories.close({ clean })]);
     await parts.keyValues.close();
     parts.logger.info('closed', { clean });

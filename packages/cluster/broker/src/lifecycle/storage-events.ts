@@ -26,6 +26,7 @@ export class StorageEvents {
       if (partition === undefined) continue;
       partition.flushed();
       this.#parts.client.flushed(partition);
+      this.#parts.keys.follow(partition);
     }
   }
 

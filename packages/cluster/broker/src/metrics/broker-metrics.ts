@@ -1,5 +1,6 @@
 import { counter, gauge, type MetricSample } from '@moldau/base';
 import type { GroupCoordinator, TransactionCoordinator } from '@moldau/coordinators';
+import type { Keys } from '@moldau/keys';
 import { isReassigning, isUnderReplicated } from '@moldau/metadata';
 import { type BrokerSeries, lagSamples, type MeasuredLag, partitionLagSamples } from '@moldau/monitoring';
 import type { StorageCoordinator, Tiering } from '@moldau/object-storage';
@@ -30,6 +31,7 @@ export function* brokerSamples(of: {
   readonly transactions: TransactionCoordinator;
   readonly storageCoordinator: StorageCoordinator;
   readonly share: Queues;
+  readonly keys: Keys;
   readonly series: BrokerSeries;
   readonly outages: number;
   readonly validation: SchemaValidation;
@@ -140,6 +142,7 @@ export function* brokerSamples(of: {
     of.outages,
   );
   yield* of.share.samples();
+  yield* of.keys.samples();
   yield* of.series.samples();
   yield* of.validation.samples();
   yield* of.audit.samples();

@@ -1,4 +1,4 @@
-import type { Clock, NodeId, PartitionId } from '@moldau/base';
+import type { Clock, NodeId, Offset, PartitionId } from '@moldau/base';
 import type { DemotionScope, DomainOf, ZoneOf } from '@moldau/metadata';
 import type { Turn } from '../turn.ts';
 import type { BrokerCounters } from './counters.ts';
@@ -41,6 +41,8 @@ export interface PartitionContext {
   readonly foundSlow: (follower: SlowFollower) => void;
   /** For a follower: whether it receives the appends of its leader. */
   readonly isFed: (partition: Partition) => boolean;
+  /** The offset from which the replica's index of keys needs tombstones; Infinity without one. */
+  readonly indexNeedsTombstonesFrom: (partition: Partition) => Offset;
   /** Sends the partition's open proposal to the controller. */
   readonly propose: (partition: Partition) => void;
   /** Called when a truncation or reset has ended, since a change of role may have waited for it. */

@@ -91,6 +91,8 @@ interface Follower {
   countedEnd: Offset | undefined;
   /** Flushed log start offset; undefined until the current subscription has reported. */
   startOffset: Offset | undefined;
+  /** The last round that it has reported. */
+  round: number;
   /** The last time at which the follower is known to have had all records of the leader. */
   caughtUpMs: number;
   /** It had all records when the leader last looked, and so until the event that makes the leader look again. */
@@ -133,6 +135,7 @@ export class PartitionLeader {
   #hasMinIsr: boolean;
   #highWatermark: Offset;
   #countedEnd: Offset;
+  #round = 0;
   #restUntilMs = 0;
   #awaitsReturn = false;
 
@@ -208,6 +211,36 @@ export class PartitionLeader {
   /** Whether each other member of the ISR has records that this replica has not flushed yet. */
   get isBehindFollowers(): boolean {
     return this.#isr.every((id) => id === this.#nodeId || (this.countedEndOf(id) ?? -1) > this.#countedEnd);
+  }
+
+  /** The last result of {@link beginRound}. */
+  get round(): number {
+    return this.#round;
+  }
+
+  /**
+   * The last round that the whole maximal ISR has reported. Any successor comes from there while the ISR has its minimum,
+   * so none had led when that round began.
+   */
+  get confirmedRound(): number {
+    return Math.min(...this.maximalIsr().map((brokerId) => this.roundOf(brokerId)));
+  }
+
+  roundOf(brokerId: NodeId): number {
+    return brokerId === this.#nodeId ? this.#round : (this.#followers.get(brokerId)?.round ?? 0);
+  }
+
+  /** Asks the followers whether they still follow. One that does not answer lags, as if it lacked a record. */
+  beginRound(): number {
+    return ++this.#round;
+  }
+
+  /** Applies the round in a report of the attached subscription. */
+  confirm(brokerId: NodeId, source: object, { round, nowMs }: Readonly<Record<'round' | 'nowMs', number>>): void {
+    const follower = this.#followers.get(brokerId);
+    if (follower?.source !== source || round <= follower.round) return;
+    follower.round = Math.min(round, this.#round);
+    if ((follower.countedEnd ?? -1) >= this.#countedEnd) follower.caughtUpMs = nowMs;
   }
 
   /** The members of the committed and the proposed ISR. */
@@ -541,6 +574,7 @@ export class PartitionLeader {
       brokerEpoch: undefined,
       countedEnd: undefined,
       startOffset: undefined,
+      round: 0,
       // A new leader has not heard from the ISR members yet, so they count as caught up.
       caughtUpMs: this.#isr.includes(brokerId) ? nowMs : -Infinity,
       hadEverything: false,
@@ -613,8 +647,8 @@ export class PartitionLeader {
    * Requires a subscription: a follower without one receives nothing, and the next record would wait for it until it
    * exceeds the lag time.
    */
-  #hasEverything({ source, countedEnd }: Follower): boolean {
-    return source !== undefined && countedEnd !== undefined && countedEnd >= this.#countedEnd;
+  #hasEverything({ source, countedEnd, round }: Follower): boolean {
+    return source !== undefined && countedEnd !== undefined && countedEnd >= this.#countedEnd && round >= this.#round;
   }
 
   /**

@@ -33,6 +33,7 @@ import type { PartitionContext } from './partition-context.ts';
 import { PartitionLeader } from './partition-leader.ts';
 import { dropTail } from './removed-tail.ts';
 import { SubscriberHolds, TombstoneHold, type TombstoneReader } from './tombstone-hold.ts';
+import { WaitingReads } from './waiting-reads.ts';
 
 // One replica on this broker, and the only writer of its log. Its role follows the applied metadata:
 //
@@ -107,6 +108,8 @@ export class Partition implements TurnTask {
   #followers: Set<PartitionReader> | undefined;
   #consumers: Set<PartitionReader> | undefined;
   #subscriberHolds: SubscriberHolds | undefined;
+  /** Made for the first read by key. */
+  #reads: WaitingReads | undefined;
   #state: PartitionState;
   #config: TopicConfig;
   #awaitedRetries: AwaitedRetries | undefined;
@@ -116,6 +119,7 @@ export class Partition implements TurnTask {
   #isRecoveringFromBucket = false;
   #broadcastEnd: Offset = 0;
   #broadcastStart: Offset = 0;
+  #broadcastRound = 0;
   #tombstoneHold: TombstoneHold | undefined;
   #changing = false;
   /** Consumers wait because another broker may have become leader. */
@@ -146,7 +150,7 @@ export class Partition implements TurnTask {
     this.#state = of.state;
     this.#config = of.config;
     this.counters = of.counters;
-    log.limitPurges(() => this.tombstonesNeededFrom());
+    log.limitPurges(() => Math.min(this.tombstonesNeededFrom(), context.indexNeedsTombstonesFrom(this)));
   }
 
   get nodeId(): NodeId {
@@ -359,6 +363,7 @@ export class Partition implements TurnTask {
     });
     this.#role = { kind: 'leader', state };
     this.#ledSinceMs = this.#context.clock.nowMs();
+    this.#broadcastRound = 0;
     this.#context.turn.settle(this);
   }
 
@@ -423,6 +428,16 @@ export class Partition implements TurnTask {
     }
     this.acks.add(wait);
     this.#context.turn.settle(this);
+  }
+
+  /** Resolves when the ISR has shown that no other broker had become leader before this call. @throws RequestError */
+  confirmLeadership(deadlineMs: number): Promise<void> {
+    return this.#awaitForRead('round', this.leader?.beginRound() ?? 0, deadlineMs);
+  }
+
+  /** Resolves when the high watermark of this leader has reached an offset. @throws RequestError */
+  async replicated(end: Offset, deadlineMs: number): Promise<void> {
+    if (end > (this.leader?.highWatermark ?? -1)) await this.#awaitForRead('offset', end, deadlineMs);
   }
 
   /** Answers when all replicas on live brokers have followed the log start offset. */
@@ -574,7 +589,7 @@ export class Partition implements TurnTask {
   get isAtRest(): boolean {
     const { leader, log } = this;
     if (leader === undefined) return true;
-    if (this.acks.size > 0 || this.deletions.size > 0 || this.#consumersWait) return false;
+    if (this.acks.size > 0 || this.deletions.size > 0 || this.#consumersWait || this.#reads?.isWaiting) return false;
     return leader.isAtRest && log.damagedAt === undefined;
   }
 
@@ -582,6 +597,7 @@ export class Partition implements TurnTask {
   tick(nowMs: number, stalledMs: number): void {
     this.acks.expired(nowMs, (wait) => wait.answerTo.produced(wait, this, 'REQUEST_TIMED_OUT'));
     this.deletions.expired(nowMs, (wait) => wait.failed('REQUEST_TIMED_OUT'));
+    this.#reads?.expire(nowMs);
     const leader = this.leader;
     if (leader === undefined) return;
     // Clients of the Kafka protocol look for the new leader only when they get an answer.
@@ -614,8 +630,11 @@ export class Partition implements TurnTask {
       this.acks.drain((wait) => wait.answerTo.produced(wait, this, 'NOT_ENOUGH_REPLICAS_AFTER_APPEND'));
     }
     this.#endDeletions(leader);
+    this.#reads?.settle(leader);
     const { startOffset, endOffset } = this.log;
-    if (advanced || endOffset !== this.#broadcastEnd || startOffset !== this.#broadcastStart) {
+    const hasMoved = endOffset !== this.#broadcastEnd || startOffset !== this.#broadcastStart;
+    if (advanced || hasMoved || leader.round !== this.#broadcastRound) {
+      this.#broadcastRound = leader.round;
       this.#broadcastEnd = endOffset;
       this.#broadcastStart = startOffset;
       tellMoved(this.#followers);
@@ -659,7 +678,16 @@ export class Partition implements TurnTask {
     return Math.min(held, this.#subscriberHolds.heldFrom(readers, this.#context.clock.nowMs()));
   }
 
+  #awaitForRead(kind: 'round' | 'offset', required: number, deadlineMs: number): Promise<void> {
+    this.#reads ??= new WaitingReads();
+    const waiting = this.#reads.add(kind, required, deadlineMs);
+    if (this.leader === undefined) this.#reads.fail('NOT_LEADER_OR_FOLLOWER');
+    else this.#context.turn.settle(this);
+    return waiting;
+  }
+
   #rejectWaiting(): void {
+    this.#reads?.fail('NOT_LEADER_OR_FOLLOWER');
     this.acks.drain((wait) => wait.answerTo.produced(wait, this, 'NOT_LEADER_OR_FOLLOWER'));
     this.deletions.drain((wait) => wait.failed('NOT_LEADER_OR_FOLLOWER'));
   }

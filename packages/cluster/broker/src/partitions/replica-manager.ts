@@ -63,6 +63,10 @@ export interface ReplicaManagerEvents {
   placesFor(replica: ReplicaId): readonly LogDirectory[];
   /** A replica is gone with its replaced directory. */
   lost(replica: ReplicaId): void;
+  /** A replica has its log, and no role yet. */
+  opened(partition: Partition): void;
+  /** A replica is deleted, offline, or about to be replaced with its new copy. */
+  closed(partition: Partition): void;
   /** The partition follows a leader in a leader epoch that it may not have followed before. */
   follows(partition: Partition): void;
   /** The partition leads, possibly since an earlier call. Its readers are notified when that ends. */
@@ -412,6 +416,7 @@ export class ReplicaManager {
           this.#byLog.set(log, hosted.partition);
           hosted.partition.newCopy = directory.newCopyOf(log);
           if (hosted.partition.newCopy !== undefined) this.#byNewCopy.set(hosted.partition.newCopy, hosted.partition);
+          this.#events.opened(hosted.partition);
           this.#want(state);
         } else if (this.#image !== undefined) {
           // The replica was deleted meanwhile.
@@ -512,6 +517,7 @@ export class ReplicaManager {
   #forget(partition: Partition): void {
     this.#standDown(partition);
     this.#byLog.delete(partition.log);
+    this.#events.closed(partition);
   }
 
   /** Leaves a log in its place, so that it serves again if later metadata knows it. */

@@ -4,16 +4,19 @@ import type { NodeId, Offset } from '@moldau/base';
 interface Members {
   readonly isr: readonly NodeId[];
   readonly highWatermark: Offset;
+  readonly round: number;
   countedEndOf(brokerId: NodeId): Offset | undefined;
+  roundOf(brokerId: NodeId): number;
 }
 
 /**
- * Finds the one member of an ISR for which all others wait. It marks the leader's counted end, and sets the next mark
- * when all members have reached this one. The time runs only while exactly one member lacks the mark. So a delay that
+ * Finds the one member of an ISR for which all others wait. It marks the leader's counted end and round, and sets the
+ * next mark when all members have reached this one. The time runs only while exactly one member lacks the mark. So a delay that
  * several members share, such as that of a busy machine or of the leader's own network, counts for nobody.
  */
 export class Straggler {
   #mark: Offset = 0;
+  #markedRound = 0;
   #brokerId: NodeId | undefined;
   #sinceMs = 0;
 
@@ -33,15 +36,17 @@ export class Straggler {
     let last: NodeId | undefined;
     for (const brokerId of members.isr) {
       // A member that has not reported yet has all records below the high watermark.
-      if ((members.countedEndOf(brokerId) ?? members.highWatermark) >= this.#mark) continue;
+      const end = members.countedEndOf(brokerId) ?? members.highWatermark;
+      if (end >= this.#mark && members.roundOf(brokerId) >= this.#markedRound) continue;
       behind++;
       last = brokerId;
     }
     const brokerId = behind === 1 ? last : undefined;
     if (brokerId !== this.#brokerId) this.#sinceMs = nowMs;
     this.#brokerId = brokerId;
-    if (behind > 0 || this.#mark === leaderEnd) return;
+    if (behind > 0 || (this.#mark === leaderEnd && this.#markedRound === members.round)) return;
     this.#mark = leaderEnd;
+    this.#markedRound = members.round;
     this.observe(members, leaderEnd, nowMs);
   }
 

@@ -1,5 +1,6 @@
 import type { Checksum, Clock, Logger, NodeId, PartitionId, Timers, TopicId } from '@moldau/base';
 import type { TransactionPartitions } from '@moldau/coordinators';
+import type { Keys } from '@moldau/keys';
 import type { ClusterImage } from '@moldau/metadata';
 import type { CountsByName } from '@moldau/monitoring';
 import type { Queues } from '@moldau/queues';
@@ -28,6 +29,8 @@ export interface RequestContext extends ReadBudgets {
   readonly produced: CountsByName;
   /** The parts of the queues that take part in the admission of batches. They are created after this context. */
   readonly queues: () => Pick<Queues, 'storage' | 'deduplication'>;
+  /** Created after this context too. */
+  readonly keys: () => Keys;
   readonly preparation: BatchPreparation;
   readonly validation: SchemaValidation;
   readonly starts: TransactionStarts;

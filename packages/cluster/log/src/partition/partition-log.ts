@@ -141,6 +141,12 @@ export interface PartitionLog extends LogStatus {
    */
   isNextOfProducer(header: BatchHeader, foreignIdEnd?: ProducerId): boolean;
 
+  /**
+   * Returns how many of a producer's last batches the log certainly knows; Infinity if it cannot have forgotten any. The
+   * retry of an earlier batch may pass for a new one.
+   */
+  certainBatchCount(header: BatchHeader, foreignIdEnd: ProducerId): number;
+
   /** Whether the transactional batch would be the first one of a transaction in this partition. */
   beginsTransaction(header: BatchHeader): boolean;
 

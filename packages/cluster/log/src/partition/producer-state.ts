@@ -184,6 +184,12 @@ export class ProducerState {
     return isOpen && this.#producers.get(producerId)?.epoch === producerEpoch;
   }
 
+  /** Returns how many of a producer's last batches it certainly knows; Infinity if it cannot have forgotten any. */
+  certainBatchCount(producerId: ProducerId, foreignIdEnd: ProducerId): number {
+    if (producerId > this.#forgottenMax && producerId >= foreignIdEnd) return Number.POSITIVE_INFINITY;
+    return this.#producers.get(producerId)?.batches.length ?? 0;
+  }
+
   /** Returns the end offset of the producer's last marker; -1 when there is none. */
   lastMarkerEnd(producerId: ProducerId): Offset {
     return this.#producers.get(producerId)?.marker?.endOffset ?? -1;

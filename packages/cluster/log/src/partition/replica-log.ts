@@ -392,6 +392,10 @@ export class ReplicaLog implements PartitionLog, HostedLog, WrittenLog, CheckedL
     return this.#producers.check(header, foreignIdEnd).kind === 'accepted';
   }
 
+  certainBatchCount({ producerId }: BatchHeader, foreignIdEnd: ProducerId): number {
+    return this.#producers.certainBatchCount(producerId, foreignIdEnd);
+  }
+
   beginsTransaction(header: BatchHeader): boolean {
     return !this.#producers.isInTransaction(header) && this.isNextOfProducer(header);
   }

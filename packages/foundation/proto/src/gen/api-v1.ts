@@ -8707,8 +8707,8 @@ export interface KeyReadResult {
   /** Oldest first, and never a tombstone. Empty if the key is new or deleted. */
   readonly records: readonly KeyRecord[];
   /**
-   * The response had no room for all records. The client asks again, after the version of the last one that it has. The
-   * first read of a request always gets a record.
+   * The response had no room for all records. The client asks again, after the version of the last one that it has. Some
+   * read of the request has got a record.
    */
   readonly hasMore: boolean;
   /** `after_version` is not in the key's history: a tombstone has erased it, or the log has lost it. */

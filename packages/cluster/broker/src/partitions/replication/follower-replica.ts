@@ -29,6 +29,9 @@ export class FollowerReplica {
   reportedEnd: Offset = -1;
   /** Last reported flushed start of this subscription; -1 before the first report. */
   reportedStart: Offset = -1;
+  /** The last round that the leader has sent in this subscription, and the last one that was reported. */
+  round = 0;
+  reportedRound = 0;
   /** High watermark that the leader sent last in this leader epoch. */
   leaderHighWatermark: Offset = Number.POSITIVE_INFINITY;
   /** The leader's log end offset when it accepted the subscription. A new copy is whole there. */
@@ -55,6 +58,8 @@ export class FollowerReplica {
     this.stage = 'asked';
     this.reportedEnd = -1;
     this.reportedStart = -1;
+    this.round = 0;
+    this.reportedRound = 0;
     this.#unflushedBytes = 0;
     this.#flushingBytes = 0;
     this.#returnedBytes = isThrottled ? SUBSCRIPTION_CREDIT_BYTES : 0;

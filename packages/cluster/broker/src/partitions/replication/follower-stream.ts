@@ -156,12 +156,15 @@ export class FollowerStream implements TurnTask {
     const countedEnd = replica.partition.newCopy === undefined ? this.#context.countedEnd(replica) : -1;
     const creditBytes = this.#takeCredit(replica);
     const { flushedStart: logStart } = replica.partition.fedLog;
-    const isNews = countedEnd > replica.reportedEnd || logStart !== replica.reportedStart;
+    const { round } = replica;
+    const isNews =
+      countedEnd > replica.reportedEnd || logStart !== replica.reportedStart || round > replica.reportedRound;
     if (!isNews && creditBytes === 0) return undefined;
     replica.reportedEnd = Math.max(replica.reportedEnd, countedEnd);
     replica.reportedStart = logStart;
+    replica.reportedRound = round;
     const { number: subscription, leaderEpoch } = replica;
-    return { subscription, leaderEpoch, countedEnd: replica.reportedEnd, creditBytes, logStart, round: 0 };
+    return { subscription, leaderEpoch, countedEnd: replica.reportedEnd, creditBytes, logStart, round };
   }
 
   /** Returns the credit that the rate allows now. The rest is checked again later. */

@@ -328,10 +328,9 @@ export class LeaderStream implements RpcStreamEvents<FollowerMessage>, Subscript
       subscription.creditBytes += report.creditBytes;
       this.dirty(subscription);
     }
-    leader.progress(this.brokerId, subscription, {
-      countedEnd: report.countedEnd,
-      nowMs: this.#context.clock.nowMs(),
-    });
+    const nowMs = this.#context.clock.nowMs();
+    if (report.round > 0) leader.confirm(this.brokerId, subscription, { round: report.round, nowMs });
+    leader.progress(this.brokerId, subscription, { countedEnd: report.countedEnd, nowMs });
     leader.followerStarts(this.brokerId, subscription, report.logStart);
     partition.progressed();
   }
@@ -347,6 +346,8 @@ export class LeaderStream implements RpcStreamEvents<FollowerMessage>, Subscript
       if (subscription.creditBytes > 0)
         bytes += this.#take(subscription, Math.min(room, subscription.creditBytes), pushes);
       const isOpen = this.#subscriptions.get(subscription.number) === subscription;
+      if (isOpen && subscription.sentRound < subscription.leader.round)
+        pushes.push(this.#pushOf(subscription, NO_RECORDS, false));
       if (isOpen && subscription.isBehind) this.#behind.add(subscription);
     }
     this.#context.countBytesOut(bytes);
@@ -436,6 +437,7 @@ export class LeaderStream implements RpcStreamEvents<FollowerMessage>, Subscript
     subscription.sentStart = logStart;
     subscription.sentKeepFrom = keepFrom;
     subscription.sentCleanableEnd = cleanableEnd;
+    subscription.sentRound = leader.round;
     this.#behind.delete(subscription);
     const { leaderEpoch, highWatermark } = leader;
     return {
@@ -450,7 +452,7 @@ export class LeaderStream implements RpcStreamEvents<FollowerMessage>, Subscript
       lineage,
       ageMsMin: ages?.ageMsMin ?? 0,
       ageMsMax: ages?.ageMsMax ?? 0,
-      round: 0,
+      round: leader.round,
     };
   }
 

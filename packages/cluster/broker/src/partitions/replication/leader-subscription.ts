@@ -33,6 +33,7 @@ export class LeaderSubscription implements PartitionReader {
   sentStart: Offset;
   sentCleanableEnd: Offset | undefined;
   sentKeepFrom: Offset | undefined;
+  sentRound = 0;
   readonly #owner: SubscriptionOwner;
   /** The clean offset that the follower has after its first push; undefined if its version cannot copy anew. */
   readonly #cleanOffset: Offset | undefined;

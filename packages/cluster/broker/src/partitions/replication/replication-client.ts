@@ -334,7 +334,8 @@ export class ReplicationClient {
     replica.leaderHighWatermark = push.highWatermark;
     partition.applyLeaderOffsets(push);
     const stream = this.#streamOf(replica);
-    if (partition.config.durability === 'replicated') stream?.progressed(replica);
+    replica.round = push.round;
+    if (partition.config.durability === 'replicated' || push.round > replica.reportedRound) stream?.progressed(replica);
     if (isWhole(replica)) this.#context.replicas.replaceWithNewCopy(partition);
     else if (push.handOver) this.#move(replica, 'live');
   }

@@ -1,17 +1,19 @@
 import type { TopicConfig } from '@moldau/metadata';
-import type { JobIdCheck } from '@moldau/proto';
+import type { JobIdCheck, Verdicts } from '@moldau/proto';
 import type { RecordBatches } from '@moldau/records';
+import type { Access } from '../../access/authorization/access.ts';
 import type { Partition } from '../../partitions/partition.ts';
 import type { RequestContext } from '../request-context.ts';
 import { isConverted } from './batch-preparation.ts';
 import type { ProduceAsk, ProduceOutcome } from './produce.ts';
-import { leaderRejection } from './produce-leader.ts';
+import { ACKS_ALL, leaderRejection } from './produce-leader.ts';
 import type { ProduceRejection } from './record-rules.ts';
 import { scheduleRejection } from './schedule-rights.ts';
 
 // Admission decides which records of a valid batch a topic takes:
 //
-//   the topic's rules for records ──> rights for schedules ──> its schemas ──> the limits of its queues ──> the ids of jobs ──> append
+//   the topic's rules for records ──> rights for schedules ──> its schemas ──> the limits of its queues
+//     ──> the ids of jobs, or the conditions of keys ──> append
 //
 // The usual batch passes at once. If a step has to wait, the connection's next batches for the partition wait behind it.
 
@@ -19,6 +21,8 @@ import { scheduleRejection } from './schedule-rights.ts';
 export interface AdmissionReport {
   /** The duplicates among the batch's jobs; undefined if no ids were checked. */
   readonly jobIds?: JobIdCheck | undefined;
+  /** Undefined if no record has a condition. */
+  readonly verdicts?: Verdicts | undefined;
 }
 
 /** The step after admission. @param timeMs an append time that the records get, whatever the topic's timestamp type */
@@ -72,6 +76,7 @@ const STEPS: readonly Step[] = [
  */
 export function admit(
   context: RequestContext,
+  access: Access,
   ask: ProduceAsk,
   partition: Partition,
   records: RecordBatches,
@@ -81,7 +86,9 @@ export function admit(
   const { deduplication } = context.queues();
   const { config } = partition;
   const mustWait =
-    ask.earlier.isBusy(partition) || STEPS.some((step) => step.applies(context, ask, partition, records));
+    config.keyIndex !== 'none' ||
+    ask.earlier.isBusy(partition) ||
+    STEPS.some((step) => step.applies(context, ask, partition, records));
   const begun = mustWait ? undefined : preparation.prepare(records, config);
   const appendIfLeader = (kept: RecordBatches, timeMs?: number): ReturnType<Append> =>
     leaderRejection(context, ask, partition) ?? append(context, ask, partition, kept, timeMs);
@@ -101,7 +108,16 @@ export function admit(
     }
     countConversions(partition, records, config);
     if (kept.hasJobIds) return deduplication.appendLater({ partition, records: kept, append: appendIfLeader });
-    return appendIfLeader(kept);
+    if (config.keyIndex === 'none') return appendIfLeader(kept);
+    return context.keys().appends.append<Exclude<ProduceOutcome, ProduceRejection>>({
+      partition,
+      records: kept,
+      hasConditions: kept.hasConditions === true,
+      awaitsReplicas: ask.acks === ACKS_ALL,
+      takesVerdicts: ask.takesVerdicts === true,
+      readDenial: () => access.rejection('consume', partition.topic),
+      append: appendIfLeader,
+    });
   });
 }
 

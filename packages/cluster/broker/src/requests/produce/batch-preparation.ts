@@ -45,6 +45,8 @@ type PreparationPorts = Pick<Ports, 'compression' | 'timers' | 'checksum' | 'clo
 interface Noticed {
   /** Whether the topic has declared queues, and a record has the header of an id. */
   hasJobIds?: boolean;
+  /** Whether a record has the header of a condition. */
+  hasConditions?: boolean;
 }
 
 /** The batches as the topic stores them, or the reason why their records are rejected. */
@@ -71,7 +73,7 @@ export class BatchPreparation {
     if (records.batches.some(({ header }) => isConverted(header, config))) return this.#prepareLater(records, config);
     if (!looksAtRecords(config)) return records;
     const batches: BatchAt[] = [];
-    const prepared = { bytes: records.bytes, batches, hasJobIds: false };
+    const prepared = { bytes: records.bytes, batches, hasJobIds: false, hasConditions: false };
     for (const { header, position } of records.batches) {
       const batch = records.bytes.subarray(position, position + header.sizeBytes);
       const checked = this.#withinTurn(batch, header, config, prepared);
@@ -86,10 +88,19 @@ export class BatchPreparation {
   async without(records: RecordBatches, dropped: ReadonlySet<number>, config: TopicConfig): Promise<Prepared> {
     if (dropped.size === 0) return records;
     const { header } = present(records.batches[0], 'a prepared batch');
-    const kept = await this.read(records.bytes, header, (plain) => recordsWithout(plain, header, dropped));
-    const head = headerWithCount(records.bytes, header.recordCount - dropped.size);
-    const codec = kept.length === 0 ? undefined : codecOf(compressionCodec(header));
-    const batch = await this.#rewriteBatch(head, kept, codec, config);
+    const plain = await this.read(records.bytes, header, (all) => recordsWithout(all, header, dropped));
+    return this.withRecords(records, { plain, count: header.recordCount - dropped.size }, config);
+  }
+
+  /** Returns one prepared batch with other records, which have offsets of that batch. */
+  async withRecords(
+    records: RecordBatches,
+    { plain, count }: { readonly plain: Uint8Array; readonly count: number },
+    config: TopicConfig,
+  ): Promise<Prepared> {
+    const { header } = present(records.batches[0], 'a prepared batch');
+    const codec = count === 0 ? undefined : codecOf(compressionCodec(header));
+    const batch = await this.#rewriteBatch(headerWithCount(records.bytes, count), plain, codec, config);
     return batch instanceof Uint8Array ? recordBatches(batch) : batch;
   }
 
@@ -130,6 +141,7 @@ export class BatchPreparation {
       if (codec === 'gzip' || codec === 'zstd') releaseDecompressed(plain);
       if (found.kind === 'rejected') return found;
       noticed.hasJobIds ||= found.hasJobIds;
+      noticed.hasConditions ||= found.hasConditions;
       return found.isIrregular ? undefined : assignCreateTime(batch, header, found.maxTimestamp, checksum);
     } catch (error) {
       return malformedBatchError(error);
@@ -185,6 +197,7 @@ export class BatchPreparation {
       if (found.kind === 'rejected') return found;
       assignCreateTime(batch, header, found.maxTimestamp, checksum);
       noticed.hasJobIds ||= found.hasJobIds;
+      noticed.hasConditions ||= found.hasConditions;
       if (found.isIrregular) {
         const regular = await inSteps(regularRecords(plain, header.recordCount), timers);
         return this.#rewriteBatch(batch, regular, targetCodec(codec, config), config);

@@ -53,6 +53,8 @@ export interface ProduceAsk extends TransactionAsk {
   readonly earlier: WorkQueues<Partition>;
   /** The producer's rights, if they are limited and its records may define schedules. */
   readonly scheduleAuthor?: Access;
+  /** Whether the response has a verdict for each record with a condition. Otherwise a conflict fails the batch. */
+  readonly takesVerdicts?: boolean;
 }
 
 export type ProduceOutcome =
@@ -144,13 +146,15 @@ function checkAndAdmit(
   }
   const records = { bytes: ask.records, batches };
   const header = batches[0]?.header;
-  if (header !== undefined && isTransactional(header)) return joinAndAdmit(context, ask, partition, records, header);
-  return admit(context, ask, partition, records, append);
+  if (header !== undefined && isTransactional(header))
+    return joinAndAdmit(context, access, ask, partition, records, header);
+  return admit(context, access, ask, partition, records, append);
 }
 
 /** Admits a transactional batch, once its coordinator has added the partition to the transaction. */
 function joinAndAdmit(
   context: RequestContext,
+  access: Access,
   ask: ProduceAsk,
   partition: Partition,
   records: RecordBatches,
@@ -161,16 +165,17 @@ function joinAndAdmit(
   const { starts } = context;
   const key = startKey(partition, header);
   const isReady = !starts.isBusy(key) && !beginsUnjoined(partition, header, ask.joinedAfter);
-  if (isReady) return admit(context, ask, partition, records, append);
+  if (isReady) return admit(context, access, ask, partition, records, append);
   return starts.run(key, async () => {
     const rejection = leaderRejection(context, ask, partition);
     if (rejection !== undefined) return rejection;
-    if (!beginsUnjoined(partition, header, ask.joinedAfter)) return admit(context, ask, partition, records, append);
+    if (!beginsUnjoined(partition, header, ask.joinedAfter))
+      return admit(context, access, ask, partition, records, append);
     const joined = await joinBatch(context, partition, header, ask);
     if (typeof joined === 'object') return joined;
     return (
       leaderRejection(context, ask, partition) ??
-      admit(context, { ...ask, joinedAfter: joined }, partition, records, append)
+      admit(context, access, { ...ask, joinedAfter: joined }, partition, records, append)
     );
   });
 }

@@ -7,12 +7,14 @@ import {
   type RecordError,
   RequestError,
 } from '@moldau/base';
+import { isAtCondition } from '@moldau/keys';
 import type { TopicConfig } from '@moldau/metadata';
 import { isAtJobId, JobAddress } from '@moldau/queues';
 import {
   type BatchAt,
   type BatchHeader,
   compressionCodec,
+  IF_VERSION,
   isAppendTime,
   isControl,
   isTransactional,
@@ -44,6 +46,8 @@ interface ValidRecords {
   readonly isIrregular: boolean;
   /** Whether the topic has declared queues, and a record has the header of an id. */
   readonly hasJobIds: boolean;
+  /** Whether a record has the header of a condition. */
+  readonly hasConditions: boolean;
 }
 
 /** Records and headers checked in one step: about 1 ms. */
@@ -137,6 +141,7 @@ export function* checkRecords(
   let maxTimestamp = -1;
   let isMisnumbered = false;
   let hasJobIds = false;
+  let hasConditions = false;
   const hasQueues = config.queueGroups.length > 0;
   const address = config.declarations.length > 0 ? new JobAddress(config) : undefined;
   for (let index = 0; index < recordCount; index++) {
@@ -144,7 +149,7 @@ export function* checkRecords(
     const timestampMs = baseTimestamp + cursor.timestampDelta;
     if (timestampMs > maxTimestamp) maxTimestamp = timestampMs;
     if (cursor.offsetDelta !== index) isMisnumbered = true;
-    let message = config.isCompacted && cursor.keyBytes < 0 ? 'a record of a compacted topic needs a key' : undefined;
+    let message = config.isCompacted && cursor.keyBytes < 0 ? keylessFault(config) : undefined;
     if (message === undefined && !isTimely(timestampMs, config, nowWallMs)) {
       untimely++;
       message = timeFault(timestampMs, config, nowWallMs);
@@ -153,6 +158,10 @@ export function* checkRecords(
       cursor.nextHeader();
       if (hasQueues) hasJobIds ||= isAtJobId(records, cursor);
       address?.addHeader(records, cursor);
+      if (isAtCondition(cursor)) {
+        hasConditions = true;
+        if (config.keyIndex === 'none') message = `the header ${IF_VERSION} needs a topic with key.index`;
+      }
       if (++fields % FIELDS_PER_STEP === 0) yield;
     }
     message = address?.endRecord() ?? message;
@@ -162,9 +171,13 @@ export function* checkRecords(
   cursor.finish();
   const [first] = recordErrors;
   if (first === undefined)
-    return { kind: 'valid', maxTimestamp, isIrregular: isMisnumbered || cursor.isIrregular, hasJobIds };
+    return { kind: 'valid', maxTimestamp, isIrregular: isMisnumbered || cursor.isIrregular, hasJobIds, hasConditions };
   const message = `${rejected} of ${recordCount} records are rejected; record ${first.index}: ${first.message}`;
   return { ...produceError(untimely > 0 ? 'INVALID_TIMESTAMP' : 'INVALID_RECORD', message), recordErrors };
+}
+
+function keylessFault({ keyIndex }: TopicConfig): string {
+  return `a record of a ${keyIndex === 'none' ? 'compacted topic' : 'topic with key.index'} needs a key`;
 }
 
 /** @throws the error itself, unless it is a MalformedBytesError */

@@ -6,6 +6,8 @@ import {
   ConfigChange,
   FetchSubscribe,
   KeptShareState,
+  KeyApiService,
+  KeyRead,
   MirrorApiService,
   MirrorGroupsApiService,
   NewTopic,
@@ -494,6 +496,11 @@ export const GRPC_PROBES: readonly Probe[] = [
       world.call(ApiService.alterPartitionReassignments, {
         reassignments: [{ topic, partition: 0, replicas: { brokerIds: [1] } }],
       }),
+  ],
+  [
+    'ReadKeys',
+    ({ world, topicId }) =>
+      world.call(KeyApiService.readKeys, { reads: [KeyRead.create({ topicId, leaderEpoch: -1 })] }),
   ],
   ['SummarizeReplica', ({ world, topicId }) => world.call(ReplicaApiService.summarizeReplica, { topicId })],
   ['DescribeReplicaCopy', ({ world, topicId }) => world.call(ReplicaApiService.describeReplicaCopy, { topicId })],

@@ -1,0 +1,86 @@
+import type { Offset } from '@moldau/base';
+import { compareWords, DIGEST_WORDS, type Digest, ENTRY_WORDS, type Entry, entryAt, wordsOf } from './entry.ts';
+
+const CAPACITY_MIN = 8;
+
+/**
+ * Entries in memory, in a hash table without an object for each. A link is the number of an entry plus 1, and 0 is none.
+ * A tombstone replaces the earlier entries of its key, and so does any entry unless histories are kept.
+ */
+export class RecentEntries {
+  /** The offset of the first tombstone that was added. */
+  firstTombstone: Offset = Number.POSITIVE_INFINITY;
+  readonly #keepsHistories: boolean;
+  #count = 0;
+  #words = new Uint32Array(CAPACITY_MIN * ENTRY_WORDS);
+  /** For each entry: the link to the one before it with its key. */
+  #earlier = new Uint32Array(CAPACITY_MIN);
+  /** The links to the last entry of each key. At most half are used, and they are nearly in the order of the digests. */
+  #slots = new Uint32Array(CAPACITY_MIN * 2);
+
+  constructor({ keepsHistories }: { readonly keepsHistories: boolean }) {
+    this.#keepsHistories = keepsHistories;
+  }
+
+  /** Entries must be added in the order of their offsets. */
+  add(digest: Digest, entry: Entry): void {
+    if (this.#count === this.#earlier.length) this.#grow();
+    const slot = this.#slotOf(digest, 0);
+    const last = this.#slots[slot] ?? 0;
+    const replaces = entry.isTombstone || !this.#keepsHistories;
+    const link = replaces && last !== 0 ? last : ++this.#count;
+    this.#words.set(wordsOf(digest, entry), positionOf(link));
+    this.#earlier[link - 1] = replaces ? 0 : last;
+    this.#slots[slot] = link;
+    if (entry.isTombstone) this.firstTombstone = Math.min(this.firstTombstone, entry.offset);
+  }
+
+  last(digest: Digest): Entry | undefined {
+    const link = this.#slots[this.#slotOf(digest, 0)] ?? 0;
+    return link === 0 ? undefined : entryAt(this.#words, positionOf(link));
+  }
+
+  /** Returns the entries of a key, oldest first. */
+  all(digest: Digest): Entry[] {
+    return this.#positionsUpTo(this.#slots[this.#slotOf(digest, 0)] ?? 0).map((at) => entryAt(this.#words, at));
+  }
+
+  /** Returns the position of each entry in `words`, in the order of a run. */
+  sorted(): { readonly words: Uint32Array; readonly positions: readonly number[] } {
+    const words = this.#words;
+    const links = [...this.#slots.filter((link) => link !== 0)];
+    links.sort((left, right) => compareWords(words, positionOf(left), words, positionOf(right), DIGEST_WORDS));
+    return { words, positions: links.flatMap((link) => this.#positionsUpTo(link)) };
+  }
+
+  #positionsUpTo(last: number): number[] {
+    const positions: number[] = [];
+    for (let link = last; link !== 0; link = this.#earlier[link - 1] ?? 0) positions.push(positionOf(link));
+    return positions.reverse();
+  }
+
+  /** Returns the slot of a digest, or the free one that it would take. */
+  #slotOf(words: ArrayLike<number>, at: number): number {
+    const slots = this.#slots;
+    let slot = Math.floor(((words[at] ?? 0) / 2 ** 32) * slots.length);
+    for (let link = slots[slot] ?? 0; link !== 0; link = slots[slot] ?? 0) {
+      if (compareWords(this.#words, positionOf(link), words, at, DIGEST_WORDS) === 0) break;
+      slot = (slot + 1) % slots.length;
+    }
+    return slot;
+  }
+
+  #grow(): void {
+    const [words, earlier, slots] = [this.#words, this.#earlier, this.#slots];
+    this.#words = new Uint32Array(words.length * 2);
+    this.#earlier = new Uint32Array(earlier.length * 2);
+    this.#slots = new Uint32Array(slots.length * 2);
+    this.#words.set(words);
+    this.#earlier.set(earlier);
+    for (const link of slots) if (link !== 0) this.#slots[this.#slotOf(words, positionOf(link))] = link;
+  }
+}
+
+function positionOf(link: number): number {
+  return (link - 1) * ENTRY_WORDS;
+}
