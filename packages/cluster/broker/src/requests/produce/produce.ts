@@ -146,7 +146,8 @@ function checkAndAdmit(
   }
   const records = { bytes: ask.records, batches };
   const header = batches[0]?.header;
-  if (header !== undefined && isTransactional(header))
+  // A topic with an index of keys refuses transactions, so none joins it.
+  if (header !== undefined && isTransactional(header) && config.keyIndex === 'none')
     return joinAndAdmit(context, access, ask, partition, records, header);
   return admit(context, access, ask, partition, records, append);
 }
