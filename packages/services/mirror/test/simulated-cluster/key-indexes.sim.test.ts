@@ -1,4 +1,5 @@
 import { present } from '@moldau/base';
+import { string } from '@moldau/client';
 import { describe, expect, test } from 'vitest';
 import { failBack, planFailback } from '../../src/index.ts';
 import { CALL, LINK, MirrorWorld, type Site } from './mirror-world.ts';
@@ -12,6 +13,14 @@ async function write(site: Site, pairs: readonly string[]): Promise<void> {
     const [key = '', value = null] = pair.split('=');
     await producer.send('t', { key, value });
   }
+}
+
+function keysOf({ client }: Site) {
+  return client.keys('t', { key: string(), value: string() });
+}
+
+async function versionOf(site: Site, key: string): Promise<string> {
+  return present(await keysOf(site).get(key), key).version;
 }
 
 /** Waits until compaction has left only these values, and perhaps tombstones. */
@@ -57,8 +66,10 @@ describe.each(['last', 'history'])('key.index=%s', (keyIndex) => {
       });
       world.copier('copier-2');
       await expectLeft(world, west, ofBob('1', '2', '3'));
+      const ifVersion = await versionOf(east, 'bob');
       await world.failOver(false);
-      await write(west, ['bob=4']);
+      expect(await keysOf(west).get('ann')).toBeNull();
+      await keysOf(west).append('bob', ['4'], { ifVersion });
       await expectLeft(world, west, ofBob('1', '2', '3', '4'));
       expect(await west.config('t', 'key.index')).toBe(keyIndex);
     }));
@@ -67,10 +78,12 @@ describe.each(['last', 'history'])('key.index=%s', (keyIndex) => {
     MirrorWorld.run(WORLD, async (world) => {
       const { east, west } = world;
       (await begin(world)).kill();
+      const survived = await versionOf(east, 'bob');
       await write(east, ['bob', 'eve=lost']);
       await expectLeft(world, east, ['secret', 'lost']);
       await world.failOver(true, { fences: false });
-      await write(west, ['ann', 'bob=3']);
+      await write(west, ['ann']);
+      await keysOf(west).append('bob', ['3'], { ifVersion: survived });
       await expectLeft(world, west, ofBob('1', '2', '3'));
       const clusters = world.clusters(west, east);
       const plan = await planFailback(clusters, { name: LINK, sourceAddresses: west.kafka, sourceProfile: '' }, CALL);
@@ -80,5 +93,27 @@ describe.each(['last', 'history'])('key.index=%s', (keyIndex) => {
       world.copier('copier-back', west, east);
       await expectLeft(world, east, ofBob('1', '2', '3'));
       await world.until('the new copy is whole', async () => (await world.status(east)).problems.length === 0);
+      const ifVersion = await versionOf(west, 'bob');
+      await world.failOver(false, { from: west, to: east });
+      expect([await keysOf(east).get('ann'), await keysOf(east).get('eve')]).toEqual([null, null]);
+      await keysOf(east).append('bob', ['4'], { ifVersion });
+    }));
+
+  test('a version whose record a forced failover has lost conflicts, though its offset recurs', () =>
+    MirrorWorld.run(WORLD, async (world) => {
+      const { east, west } = world;
+      await east.admin.createTopics([{ name: 't', partitions: 1, configs: { 'key.index': keyIndex } }]);
+      await write(east, ['bob=1']);
+      await world.link({ groups: [] });
+      const copier = world.copier();
+      await world.expectEqual('t');
+      copier.kill();
+      // The failover takes the next offset in west, to reset the producers.
+      await write(east, ['bob=lost', 'bob=lost']);
+      const lost = present(await keysOf(east).get('bob'), 'the record');
+      await world.failOver(true, { fences: false });
+      expect(await keysOf(west).update('bob', () => ['2'])).toMatchObject({ offset: lost.offset });
+      const stale = keysOf(west).append('bob', ['3'], { ifVersion: lost.version });
+      await expect(stale).rejects.toMatchObject({ code: 'CONFLICT' });
     }));
 });
