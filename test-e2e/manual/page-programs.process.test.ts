@@ -193,6 +193,16 @@ test('typed-topics.md: the first program runs', async () => {
   page.assertAllRun();
 });
 
+test('tutorial/ledger.md: the account is not overdrawn, and the table follows the fleet', async () => {
+  await using page = new PageRun('docs/tutorial/ledger.md');
+  page.replace('127.0.0.1:19100', bootstrap);
+  for (const file of ['ledger.ts', 'fleet.ts']) {
+    page.save('ts', `// ${file}\n`, file);
+    await page.run(`node ${file}`);
+  }
+  page.assertAllRun();
+});
+
 test('reference/typed-topics.md: the program with streams runs', async () => {
   expect(await run(block('docs/reference/typed-topics.md', 'ts', 'createOutputTopics'))).toBe('ann { cents: 250 }\n');
 });

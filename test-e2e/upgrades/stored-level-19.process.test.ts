@@ -4,9 +4,9 @@
  * A Connect worker has stored the stopped connector below, and has encrypted its secrets.
  * The compacted topic `prices` has dropped a tombstone that the group `readers` has not read.
  */
-import { writeFileSync } from 'node:fs';
+import { globSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { createClient, MissedDeletionsError } from '@moldau/client';
+import { createClient, MissedDeletionsError, string } from '@moldau/client';
 import { startWorker } from '@moldau/connect';
 import { CONNECTORS_ENTRY_FILE } from '@moldau/connectors';
 import { freePort } from '@moldau/harness';
@@ -56,4 +56,23 @@ test('stored node: a directory of level 19 opens with its loss offsets, owners o
     body: JSON.stringify(CONNECTOR),
   });
   expect(await validated.json()).toMatchObject({ unchanged_secrets: ['http.url', 'http.token'] });
+});
+
+// In both topics `ann` has had three values and a conflict, and `bob` is deleted. A run has all but the last record.
+test('stored node: topics with key.index open with their indexes, and keep their versions', async () => {
+  const nodes = new LoneNodes();
+  onTestFinished(() => nodes.close());
+  const directory = await unpack('level-19-keys', path.join(nodes.root, 'stored'));
+  const runs = (): string[] => globSync('log/keys/*/*.run', { cwd: directory }).sort();
+  const stored = runs();
+  const { grpc } = await nodes.untilReady('stored', nodes.start('stored', combined(await freePort(), directory)));
+
+  await using client = createClient({ bootstrap: [grpc] });
+  const keysOf = (topic: string) => client.keys(topic, { key: string(), value: string() });
+  expect(await Array.fromAsync(keysOf('accounts').history('ann'), ({ value }) => value)).toEqual(['1', '2', '3']);
+  for (const keys of ['accounts', 'positions'].map(keysOf)) {
+    expect(await keys.get('bob')).toBeNull();
+    expect(await keys.append('ann', ['4'], { ifVersion: '5@0' })).toMatchObject({ offset: 6n });
+  }
+  expect([stored.length, runs()]).toEqual([2, stored]);
 });

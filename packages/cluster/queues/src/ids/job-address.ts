@@ -1,7 +1,7 @@
 import { bytesEqual, shortened, utf8DecodeLossy, utf8Encode } from '@moldau/base';
 import type { TopicConfig } from '@moldau/metadata';
 import { JOB_COPY_HEADERS, JOB_GROUP, JOB_STAMP, type RecordCursor } from '@moldau/records';
-import { isAtJobId, isNamed, valueAt } from './job-records.ts';
+import { isAtJobId, valueAt } from './job-records.ts';
 
 const GROUP_NAME = utf8Encode(JOB_GROUP);
 const STAMP_NAME = utf8Encode(JOB_STAMP);
@@ -22,11 +22,11 @@ export class JobAddress {
 
   /** Reads the header at the cursor. */
   addHeader(records: Uint8Array, cursor: RecordCursor): void {
-    if (isNamed(records, cursor, GROUP_NAME)) this.#group = valueAt(records, cursor);
+    if (cursor.isNamed(GROUP_NAME)) this.#group = valueAt(records, cursor);
     // Any producer may give an id to a job for all queues. Only `queue.send` writes a stamp.
-    else if (isAtJobId(records, cursor)) this.#isOfDeleted ||= this.#queues.length === 0;
-    else if (isNamed(records, cursor, STAMP_NAME)) this.#isOfDeleted ||= this.#isOwnQueueDeleted;
-    else this.#isCopy ||= COPY_NAMES.some((name) => isNamed(records, cursor, name));
+    else if (isAtJobId(cursor)) this.#isOfDeleted ||= this.#queues.length === 0;
+    else if (cursor.isNamed(STAMP_NAME)) this.#isOfDeleted ||= this.#isOwnQueueDeleted;
+    else this.#isCopy ||= COPY_NAMES.some((name) => cursor.isNamed(name));
   }
 
   /** Ends a record, and returns why it would never run; undefined if it is right. */

@@ -36,8 +36,8 @@ const SPACE = 0x20;
 const COPY_NAMES = JOB_COPY_HEADERS.map((name) => utf8Encode(name));
 
 /** Whether the header at the cursor is the id of a job. */
-export function isAtJobId(records: Uint8Array, cursor: RecordCursor): boolean {
-  return isNamed(records, cursor, ID_NAME);
+export function isAtJobId(cursor: RecordCursor): boolean {
+  return cursor.isNamed(ID_NAME);
 }
 
 /**
@@ -52,7 +52,7 @@ export function* walkJobs(
   visit: (job: JobRecord) => void,
 ): Generator<void, void> {
   const cursor = new RecordCursor(records);
-  const isAt = (name: Uint8Array): boolean => isNamed(records, cursor, name);
+  const isAt = (name: Uint8Array): boolean => cursor.isNamed(name);
   let fields = 0;
   for (let index = 0; index < recordCount; index++) {
     cursor.nextRecord();
@@ -90,7 +90,7 @@ export function* resentRecords(records: Uint8Array, { recordCount }: BatchHeader
     cursor.nextRecord();
     while (cursor.headersLeft > 0) {
       cursor.nextHeader();
-      if (isNamed(records, cursor, RESENT_NAME) || isNamed(records, cursor, FIRST_ID_NAME)) resent.add(index);
+      if (cursor.isNamed(RESENT_NAME) || cursor.isNamed(FIRST_ID_NAME)) resent.add(index);
       if (++fields % FIELDS_PER_STEP === 0) yield;
     }
     if (++fields % FIELDS_PER_STEP === 0) yield;
@@ -101,12 +101,6 @@ export function* resentRecords(records: Uint8Array, { recordCount }: BatchHeader
 /** Returns the bytes by which a search finds the jobs of a tick. Their ids also depend on their queues and contents. */
 export function tickKey({ schedule, tick }: Readonly<Record<'schedule' | 'tick', string>>): Uint8Array {
   return utf8Encode(`@${tick} ${schedule}`);
-}
-
-export function isNamed(records: Uint8Array, { keyStart, keyBytes }: RecordCursor, name: Uint8Array): boolean {
-  if (keyBytes !== name.length) return false;
-  for (let at = 0; at < keyBytes; at++) if (records[keyStart + at] !== name[at]) return false;
-  return true;
 }
 
 export function valueAt(records: Uint8Array, { valueStart, valueBytes }: RecordCursor): Uint8Array | undefined {

@@ -156,7 +156,7 @@ export function* checkRecords(
     }
     while (cursor.headersLeft > 0) {
       cursor.nextHeader();
-      if (hasQueues) hasJobIds ||= isAtJobId(records, cursor);
+      if (hasQueues) hasJobIds ||= isAtJobId(cursor);
       address?.addHeader(records, cursor);
       if (isAtCondition(cursor)) {
         hasConditions = true;
