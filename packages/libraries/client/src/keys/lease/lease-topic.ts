@@ -49,8 +49,9 @@ export async function openLeases(
     const call = { signal: deadline.signal, timeoutMs: Math.ceil(Math.min(deadline.leftMs, SETUP_MS_MAX)) };
     await createTopicIfMissing(client, { name: topic, partitions: 1, configs: CONFIGS }, call).catch(
       (error: unknown) => {
+        // The cause has the words of the broker.
         const isUnknown =
-          error instanceof MoldauError && ['INVALID_CONFIG', 'UNSUPPORTED_VERSION'].includes(error.code);
+          error instanceof MoldauError && error.code === 'INVALID_CONFIG' && String(error.cause).includes('key.index');
         throw isUnknown ? clusterTooOld(topic, error) : error;
       },
     );

@@ -17,12 +17,17 @@ import { TableLoad } from './table-load.ts';
 import { TableRows } from './table-rows.ts';
 import type { CaughtUpOptions, TableEvent, TableOptions, WatchOptions } from './table-types.ts';
 import { TableWatcher } from './table-watcher.ts';
-import { topicEnds } from './topic-ends.ts';
+import { type TopicEnds, topicEnds } from './topic-ends.ts';
 
 const TABLE_OPTIONS: KnownOptions<keyof (TableOptions & KeyCodecs)> = {
   names: { ...CALL_OPTIONS.names, bytesMax: true, onBadRecord: true, key: true, value: true },
 };
 const BYTES_MAX_DEFAULT = 256 * 1024 * 1024;
+
+interface TableSettings {
+  readonly bytesMax: number;
+  readonly onBadRecord: 'fail' | 'skip';
+}
 
 /** One read of the topic from its start. States: loading -> live, and either -> outdated. */
 interface Pass {
@@ -46,7 +51,7 @@ interface Pass {
 export class Table<Key = Uint8Array, Value = Uint8Array, ReadKey = Key> {
   readonly #access: KeyAccess;
   readonly #topic: DeclaredTopic<Key, ReadKey, unknown, Value>;
-  readonly #options: { readonly bytesMax: number; readonly onBadRecord: 'fail' | 'skip' };
+  readonly #options: TableSettings;
   readonly #rows: TableRows<ReadKey, Value>;
   readonly #follower: TopicFollower;
   readonly #closed: LinkedAbortController;
@@ -63,14 +68,23 @@ export class Table<Key = Uint8Array, Value = Uint8Array, ReadKey = Key> {
     options: TableOptions & KeyCodecs<unknown, unknown>,
   ): Promise<Table<Key, Value, ReadKey>> {
     warnOfUnknownOptions(client.ports.logger, 'client.table', options, TABLE_OPTIONS);
-    const deadline = new Deadline(client.ports, options);
-    const table = new Table(client, access, topic, options);
+    const { bytesMax = BYTES_MAX_DEFAULT, onBadRecord = 'fail', timeoutMs } = options;
+    checkChoice('onBadRecord', onBadRecord, ['fail', 'skip']);
+    if (typeof bytesMax !== 'number' || !(bytesMax > 0))
+      throw new MoldauError('INVALID_ARGUMENT', `bytesMax must be greater than 0, not ${numberOrKind(bytesMax)}`);
+    const signal = new LinkedAbortController(access.closed, options.signal);
+    let table: Table<Key, Value, ReadKey> | undefined;
     try {
-      await table.#until(() => table.#pass.state === 'live', deadline);
+      const deadline = new Deadline(client.ports, { signal, timeoutMs });
+      const ends = await topicEnds(access, topic.name, deadline);
+      table = new Table(client, access, topic, { bytesMax, onBadRecord, ends });
+      await table.#untilLive(() => true, deadline);
       return table;
     } catch (error) {
-      await table.close();
+      await table?.close();
       throw error;
+    } finally {
+      signal.unlink();
     }
   }
 
@@ -78,18 +92,15 @@ export class Table<Key = Uint8Array, Value = Uint8Array, ReadKey = Key> {
     client: BaseClient,
     access: KeyAccess,
     topic: DeclaredTopic<Key, ReadKey, unknown, Value>,
-    { bytesMax = BYTES_MAX_DEFAULT, onBadRecord = 'fail' }: TableOptions,
+    { bytesMax, onBadRecord, ends }: TableSettings & { readonly ends: TopicEnds },
   ) {
-    checkChoice('onBadRecord', onBadRecord, ['fail', 'skip']);
-    if (typeof bytesMax !== 'number' || !(bytesMax > 0))
-      throw new MoldauError('INVALID_ARGUMENT', `bytesMax must be greater than 0, not ${numberOrKind(bytesMax)}`);
     this.#access = access;
     this.#topic = topic;
     this.#options = { bytesMax, onBadRecord };
     this.#rows = new TableRows(topic.name, bytesMax);
     this.#follower = new TopicFollower(client, {
       topic: topic.name,
-      begin: () => this.#begin(),
+      begin: (isFirst) => this.#begin(isFirst ? ends : undefined),
       readsAgainAfter: ({ code }) => code === 'OFFSET_OUT_OF_RANGE' || code === 'LOG_TRUNCATED',
     });
     this.#closed = new LinkedAbortController(access.closed);
@@ -144,7 +155,7 @@ export class Table<Key = Uint8Array, Value = Uint8Array, ReadKey = Key> {
       const deadline = new Deadline(ports, { signal, timeoutMs: options.timeoutMs });
       const ends = knownEnds(options, pass) ?? (await this.#askEnds(pass, deadline));
       // A later pass has asked for its ends after this call.
-      await this.#until(() => this.#pass.state === 'live' && (this.#pass !== pass || hasReached(pass, ends)), deadline);
+      await this.#untilLive(() => this.#pass !== pass || hasReached(pass, ends), deadline);
     } finally {
       signal.unlink();
     }
@@ -180,7 +191,8 @@ export class Table<Key = Uint8Array, Value = Uint8Array, ReadKey = Key> {
     }
   }
 
-  #until(isRead: () => boolean, { timeoutMs, leftMs, signal }: Deadline): Promise<void> {
+  #untilLive(isReached: () => boolean, { timeoutMs, leftMs, signal }: Deadline): Promise<void> {
+    const isRead = (): boolean => this.#pass.state === 'live' && isReached();
     return this.#follower.untilRead(isRead, { timeoutMs, leftMs, signal, restarts: true });
   }
 
@@ -223,18 +235,22 @@ export class Table<Key = Uint8Array, Value = Uint8Array, ReadKey = Key> {
     this.#follower.readAgain(reason);
   }
 
-  async #begin(): Promise<TakeProgress> {
+  /** Like its consumer, a table waits for the cluster without a limit. */
+  async #endsForAnother({ number }: Pass): Promise<TopicEnds> {
+    const { ports, metadata } = this.#access.context;
+    const signal = this.#closed;
+    const unfinishedCount = number - 1 - (this.#shown?.number ?? 0);
+    if (unfinishedCount > 0) await delay(ports.timers, backoffMs(ports.random, unfinishedCount), signal);
+    const ask = (): Promise<TopicEnds> => topicEnds(this.#access, this.#topic.name, new Deadline(ports, { signal }));
+    return await metadata.patiently(ask, { signal, timeoutMs: Infinity });
+  }
+
+  async #begin(known: TopicEnds | undefined): Promise<TakeProgress> {
     const { ports, metadata } = this.#access.context;
     const { name } = this.#topic;
     const pass: Pass = { number: this.#pass.number + 1, state: 'loading', positions: [] };
     this.#pass = pass;
-    const unfinishedCount = pass.number - 1 - (this.#shown?.number ?? 0);
-    if (unfinishedCount > 0) await delay(ports.timers, backoffMs(ports.random, unfinishedCount), this.#closed);
-    // Like its consumer, a table that has rows waits for the cluster without a limit.
-    const { topic, ends, hasIndex } = await metadata.patiently(
-      () => topicEnds(this.#access, name, new Deadline(ports, { signal: this.#closed })),
-      { signal: this.#closed, timeoutMs: this.#shown === undefined ? 0 : Infinity },
-    );
+    const { topic, ends, hasIndex } = known ?? (await this.#endsForAnother(pass));
     pass.topic = topic;
     pass.ends = ends;
     this.#checkTopic();
