@@ -31,7 +31,7 @@ import { isRepackDue, upload } from '../../src/uploads/tree/upload.ts';
 
 /** A few batches fill an extent, and a few extents a page. */
 const SMALL = { extentBytes: 400, packBytes: 2000, blockBytes: 512, pageEntries: 3, looseMax: 5 };
-export const COMPACTION = { dirtyRatioMin: 0, lagMsMin: 0, lagMsMax: Infinity, tombstoneMs: 1000 };
+export const COMPACTION = { dirtyRatioMin: 0, lagMsMin: 0, lagMsMax: Infinity, tombstoneMs: 1000, keepsHistory: false };
 
 export interface Row {
   readonly offset: number;
