@@ -31,7 +31,7 @@ export async function lastEntries(
   for (let first = 0; first < digests.length; first += SEARCHES_MAX) {
     const found = digests.slice(first, first + SEARCHES_MAX).map((digest) => digest && index.last(digest));
     const isAtOnce = found.every((each): each is Entry | undefined => !(each instanceof Promise));
-    entries.push(...(isAtOnce ? found : await Promise.all(found)));
+    entries.push(...(isAtOnce ? found : await Promise.all(found.map((each) => Promise.resolve(each)))));
   }
   return entries;
 }

@@ -11,7 +11,7 @@ export const TOPIC = 'accounts';
 export type Write = readonly [key: string, value: string | null, ifVersion?: string];
 
 export interface Ask {
-  readonly key?: string;
+  readonly key?: string | undefined;
   readonly isHistory?: boolean;
   readonly afterVersion?: string;
 }

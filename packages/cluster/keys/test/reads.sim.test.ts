@@ -92,7 +92,7 @@ describe('read by key', () => {
   test('steady reads keep the followers in sync', async () => {
     const world = await KeyWorld.of('last');
     world.controller.setClusterConfig('replica.lag.time.max.ms', '2000');
-    for (const id of [2, 3]) world.network.setQuality('broker-1', `broker-${id}`, { latencyMs: 40 });
+    for (const id of [2, 3]) world.network.setQuality('broker-1', `broker-${id}`, { startMs: 40, endMs: 41 });
     const reads: ReturnType<KeyWorld['ask']>[] = [];
     for (let count = 0; count < 300; count++) {
       reads.push(world.ask([{ key: 'a' }]));
