@@ -85,7 +85,7 @@ test.each<readonly [string, (client: Client) => unknown]>([
     (client) => client.admin().deleteTopics(['t'], any({ validateOnly: false })),
   ],
   ['keys.get timeout: use timeoutMs', (client) => client.keys('t').get(any(null), any({ timeout: 1 }))],
-  ['client.table byteMax: use bytesMax', (client) => client.table('t', any<object>({ byteMax: 1 }))],
+  ['client.table byteMax: use bytesMax', (client) => client.table('t', any({ byteMax: 1 }))],
   ['client.lease ttl: use durationMs', (client) => client.lease('a', handle, any({ ttl: 1 }))],
   ['client.close force: the options are drain, timeoutMs', (client) => client.close(any({ force: 1 }))],
 ])('unknown option: %s', async (warning, use) => {

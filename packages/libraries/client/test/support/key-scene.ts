@@ -5,7 +5,7 @@ import { type Admin, Client, type DeclaredTopic, defineTopic, string } from '../
 import { warningsInto } from './outcomes.ts';
 
 /** What happens to the messages that brokers send to one client. A change applies to the next message. */
-export interface Wire {
+interface Wire {
   /** Returns the message that arrives. Undefined loses a message of a stream, with its connection. It may throw for a call. */
   onResponse: (method: string, response: never) => unknown;
   readonly requests: { readonly method: string; readonly request: unknown }[];
