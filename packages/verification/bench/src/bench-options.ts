@@ -17,6 +17,7 @@ export const BENCH_USAGE = `Usage: npm run bench -- [options]
        npm run bench -- faults [options]
        npm run bench -- full-load [options]
        npm run bench -- growth [LOAD...]
+       npm run bench -- keys [PART...] [options]
        npm run bench -- page [options]
        npm run bench -- search [options]
        npm run bench -- shards [options]
@@ -30,6 +31,7 @@ Without a command, measures a local cluster of three brokers, and the limits of 
 @moldau/streams with Kafka Streams, "search" searches ten million records in the console, and "--against" compares Moldau
 with other systems.
 "faults" measures how long a sick part stops partitions, and "full-load" checks that no busy broker is demoted.
+"keys" compares conditional writes and reads by key with etcd and NATS KV.
 "page" measures the tables of the performance page. Add --help to these for their options.
 
   --seconds N      duration of each measurement, default 10

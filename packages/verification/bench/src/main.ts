@@ -31,6 +31,7 @@ else if (process.argv[2] === 'faults') await import('./faults/main.ts');
 else if (process.argv[2] === 'full-load') await import('./full-load/main.ts');
 else if (process.argv[2] === 'growth') await import('./growth/main.ts');
 else if (process.argv[2] === 'jobs') await import('./jobs/main.ts');
+else if (process.argv[2] === 'keys') await import('./keys/main.ts');
 else if (process.argv[2] === 'page') await import('./page/main.ts');
 else if (process.argv[2] === 'paired') await import('./paired/main.ts');
 else if (process.argv[2] === 'partitions') await import('./partitions/main.ts');

@@ -8,10 +8,15 @@ const NATS_TOOL_VERSION = '0.5.0';
 
 const LOAD_PROGRAM = fileURLToPath(new URL('clients/KafkaLoad.java', import.meta.url));
 const LOAD_OPTIONS = ['-Xms1g', '-Xmx1g', KEEP_COMPILER_THREADS, '-Dorg.slf4j.simpleLogger.defaultLogLevel=error'];
-const GO_MODULES = [
-  `github.com/nats-io/nats-server/v2@v${NATS_VERSION}`,
-  `github.com/nats-io/natscli/nats@v${NATS_TOOL_VERSION}`,
-];
+export const NATS_SERVER: string = `github.com/nats-io/nats-server/v2@v${NATS_VERSION}`;
+const NATS_TOOL = `github.com/nats-io/natscli/nats@v${NATS_TOOL_VERSION}`;
+
+/** Builds these modules of NATS, and returns the directory with their programs. @throws DevError */
+export function installNats(packages: readonly string[], signal: AbortSignal): Promise<string> {
+  return ensureInstalled({ name: 'nats', packages, signal }, async (folder, step) => {
+    for (const module of packages) await step('go', ['install', module], { GOBIN: folder });
+  });
+}
 
 /** Installs Kafka's broker and tools, and returns their class path. @throws DevError */
 export function installKafka(version: string, signal: AbortSignal): Promise<string> {
@@ -58,10 +63,7 @@ export class Rivals {
 
   /** Returns the directory with `nats-server` and `nats`. @throws DevError if they cannot be installed */
   natsPrograms(): Promise<string> {
-    const wanted = { name: 'nats', packages: GO_MODULES, signal: this.#signal };
-    this.#nats ??= ensureInstalled(wanted, async (folder, step) => {
-      for (const module of GO_MODULES) await step('go', ['install', module], { GOBIN: folder });
-    });
+    this.#nats ??= installNats([NATS_SERVER, NATS_TOOL], this.#signal);
     return this.#nats;
   }
 }

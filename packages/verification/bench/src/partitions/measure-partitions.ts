@@ -6,6 +6,7 @@ import { DevError, type LocalCluster } from '@moldau/local-cluster';
 import { pidsOf, usageOf } from '../against/process-usage.ts';
 import { summarize } from '../against/statistics.ts';
 import { KIB, percentile } from '../raw/figures.ts';
+import { until } from '../until.ts';
 import { startLibrdkafka } from './librdkafka.ts';
 import { createPartitions, RECORDS_PER_SECOND, sendSteadily, sendToEach, type Target } from './loads.ts';
 import { FEW_PARTITIONS, type PartitionsOptions } from './partitions-options.ts';
@@ -21,7 +22,6 @@ interface Run {
 }
 
 const VICTIM = 3;
-const POLL_MS = 20;
 /** A broker visits all its replicas to tell whether it is in sync. */
 const IN_SYNC_POLL_MS = 250;
 /** Within this time after a load, each broker has written one last checkpoint. */
@@ -135,7 +135,7 @@ async function measureFailover(run: Run, all: readonly Target[]): Promise<void> 
   await Promise.all(survivors.map(hasElected));
   const killedMs = performance.now();
   await cluster.kill(`broker-${VICTIM}`);
-  await Promise.all(survivors.map((survivor) => until('new leaders', POLL_MS, () => hasElected(survivor))));
+  await Promise.all(survivors.map((survivor) => until('new leaders', () => hasElected(survivor))));
   report('kill -9 of a broker: its partitions have a new leader', (performance.now() - killedMs) / 1000, 's');
   await sendToEach(led);
   report('kill -9: each of them has acknowledged a record', (performance.now() - killedMs) / 1000, 's');
@@ -148,7 +148,7 @@ async function measureFailover(run: Run, all: readonly Target[]): Promise<void> 
   const url = new URL(`http://127.0.0.1:${adminPort}/readyz?in-sync`);
   const isInSync = async (): Promise<boolean> =>
     (await httpRequest(url, { timeoutMs: DEADLINE_MS, responseBytesMax: 64 * KIB })).status === 200;
-  await until('the restarted broker in every ISR', IN_SYNC_POLL_MS, isInSync);
+  await until('the restarted broker in every ISR', isInSync, IN_SYNC_POLL_MS);
   report('restart: in every ISR', (performance.now() - startedMs) / 1000, 's');
 }
 
@@ -156,14 +156,6 @@ async function timed({ report }: Run, name: string, work: () => Promise<void>): 
   const startedMs = performance.now();
   await work();
   report(name, (performance.now() - startedMs) / 1000, 's');
-}
-
-async function until(what: string, pollMs: number, holds: () => Promise<boolean>): Promise<void> {
-  const deadlineMs = performance.now() + DEADLINE_MS;
-  while (!(await holds())) {
-    if (performance.now() > deadlineMs) throw new DevError(`not within ${DEADLINE_MS / 1000} s: ${what}`);
-    await delay(pollMs);
-  }
 }
 
 function processorSeconds(cluster: LocalCluster): number {

@@ -18,35 +18,40 @@ export function nats(rivals: Rivals): Contestant {
     name: 'NATS, flushed',
     system: 'nats',
     validatesBatches: false,
-    start: async (directory, signal) => {
-      const programs = await rivals.natsPrograms();
-      const ports = await findFreePorts(3 * BROKERS);
-      const clientPorts = ports.slice(0, BROKERS);
-      const monitorPorts = ports.slice(BROKERS, 2 * BROKERS);
-      const routePorts = ports.slice(2 * BROKERS);
-      const routes = routePorts.map((port) => `nats://127.0.0.1:${port}`).join(', ');
-      const processes = clientPorts.map((port, index) => {
-        const name = `server-${index + 1}`;
-        const home = path.join(directory, name);
-        mkdirSync(home, { recursive: true });
-        const file = path.join(home, 'server.conf');
-        const lines = [
-          `server_name: ${name}`,
-          `listen: "127.0.0.1:${port}"`,
-          `http: "127.0.0.1:${monitorPorts[index]}"`,
-          // The free disk space is checked before each row. Without this setting, a server would reserve part of it.
-          `jetstream { store_dir: ${JSON.stringify(home)}, max_file_store: 1TB, sync_interval: always }`,
-          `cluster { name: bench, listen: "127.0.0.1:${routePorts[index]}", routes: [${routes}] }`,
-        ];
-        writeFileSync(file, `${lines.join('\n')}\n`);
-        const program = path.join(programs, 'nats-server');
-        return new NodeProcess({ name, program, argv: ['-c', file], logFile: path.join(home, 'server.log') });
-      });
-      for (const process of processes) process.start();
-      const servers = clientPorts.map((port) => `nats://127.0.0.1:${port}`);
-      return new NatsCluster(processes, { servers, monitorPorts, programs, signal });
-    },
+    start: async (directory, signal) => startNats({ programs: await rivals.natsPrograms(), directory }, signal),
   };
+}
+
+/** Starts the servers `server-1` to `server-3`. `programs` is the folder with `nats-server`. */
+export async function startNats(
+  { programs, directory }: { programs: string; directory: string },
+  signal: AbortSignal,
+): Promise<NatsCluster> {
+  const ports = await findFreePorts(3 * BROKERS);
+  const clientPorts = ports.slice(0, BROKERS);
+  const monitorPorts = ports.slice(BROKERS, 2 * BROKERS);
+  const routePorts = ports.slice(2 * BROKERS);
+  const routes = routePorts.map((port) => `nats://127.0.0.1:${port}`).join(', ');
+  const processes = clientPorts.map((port, index) => {
+    const name = `server-${index + 1}`;
+    const home = path.join(directory, name);
+    mkdirSync(home, { recursive: true });
+    const file = path.join(home, 'server.conf');
+    const lines = [
+      `server_name: ${name}`,
+      `listen: "127.0.0.1:${port}"`,
+      `http: "127.0.0.1:${monitorPorts[index]}"`,
+      // The free disk space is checked before each row. Without this setting, a server would reserve part of it.
+      `jetstream { store_dir: ${JSON.stringify(home)}, max_file_store: 1TB, sync_interval: always }`,
+      `cluster { name: bench, listen: "127.0.0.1:${routePorts[index]}", routes: [${routes}] }`,
+    ];
+    writeFileSync(file, `${lines.join('\n')}\n`);
+    const program = path.join(programs, 'nats-server');
+    return new NodeProcess({ name, program, argv: ['-c', file], logFile: path.join(home, 'server.log') });
+  });
+  for (const process of processes) process.start();
+  const servers = clientPorts.map((port) => `nats://127.0.0.1:${port}`);
+  return new NatsCluster(processes, { servers, monitorPorts, programs, signal });
 }
 
 interface NatsAddresses {
@@ -58,12 +63,15 @@ interface NatsAddresses {
 
 class NatsCluster implements Cluster {
   readonly client: NatsClient;
+  /** Addresses for clients, in the order of the servers' names. */
+  readonly servers: readonly string[];
   readonly #processes: readonly NodeProcess[];
   readonly #addresses: NatsAddresses;
 
   constructor(processes: readonly NodeProcess[], addresses: NatsAddresses) {
     this.#processes = processes;
     this.#addresses = addresses;
+    this.servers = addresses.servers;
     this.client = new NatsClient({ ...addresses, untilInSync: () => this.untilReady() });
   }
 
