@@ -1,6 +1,6 @@
-import { rmSync } from 'node:fs';
+import { existsSync, rmSync } from 'node:fs';
 import path from 'node:path';
-import { setImmediate } from 'node:timers/promises';
+import { setTimeout as delay, setImmediate } from 'node:timers/promises';
 import { type Client, createClient, string } from '@moldau/client';
 import { partitionsOf } from '@moldau/harness';
 import { DevError, type LocalCluster } from '@moldau/local-cluster';
@@ -16,6 +16,8 @@ import type { KeysOptions } from './keys-options.ts';
 const TOPIC = 'histories';
 /** The producer sends only between turns of the event loop. */
 const KEYS_PER_TURN = 10_000;
+/** Three brokers at rest use less than half of this. */
+const IDLE_CORES_MAX = 0.2;
 /** A read waits while its index is built. */
 const READ_MS_MAX = 600_000;
 
@@ -32,6 +34,7 @@ export async function measureHistory(options: KeysOptions, run: Run): Promise<vo
     const site = new Site(cluster, { ...options, keys }, run);
     sites.push(site);
     add(site, { 'filling the topic until the first read, s': await secondsOf(() => site.fill()) });
+    await until('the brokers have merged their indexes', () => site.isIdle());
   }
   await takeTurns(sites, { ...options, label: 'history' }, table);
   for (const site of sites) add(site, await site.memory());
@@ -83,6 +86,13 @@ class Site {
     await this.#read(this.#client);
   }
 
+  async isIdle(): Promise<boolean> {
+    const used = (): number => usageOf(pidsOf(this.#cluster, 'broker')).processorSeconds;
+    const before = used();
+    await delay(1000);
+    return used() - before < IDLE_CORES_MAX;
+  }
+
   readonly measure = (): Promise<Record<string, number>> =>
     latenciesOf('one history', this.#options.durationMs, () => this.#read(this.#client));
 
@@ -104,15 +114,17 @@ class Site {
       await cluster.kill(name);
       await this.#read(this.#client);
     });
-    const restart = await secondsOf(() => this.#startAndRead(id));
+    const figures = {
+      'kill -9 of the leader until the next read, s': failover,
+      'its start until it leads and answers a read, s': await secondsOf(() => this.#startAndRead(id)),
+    };
+    const index = path.join(directory, 'log', 'keys');
+    // The index of a tiny topic is only in memory.
+    if (!existsSync(index)) return figures;
     await cluster.kill(name);
     await this.#read(this.#client);
-    rmSync(path.join(directory, 'log', 'keys'), { recursive: true });
-    return {
-      'kill -9 of the leader until the next read, s': failover,
-      'its start until it leads and answers a read, s': restart,
-      'the same with a deleted index, s': await secondsOf(() => this.#startAndRead(id)),
-    };
+    rmSync(index, { recursive: true });
+    return { ...figures, 'the same with a deleted index, s': await secondsOf(() => this.#startAndRead(id)) };
   }
 
   /** Only a leader shows that its index is ready. A new client knows no former leader that could answer instead. */
