@@ -16,6 +16,10 @@ import { Masking, type MaskRule } from './decode/masking.ts';
 import { groupRoutes } from './groups/group-routes.ts';
 import { Members } from './groups/members.ts';
 import { Idempotency } from './idempotency/idempotency.ts';
+import { keyRoutes } from './keys/key-routes.ts';
+import { refuseConditions } from './keys/preconditions.ts';
+import { SharedTables } from './keys/shared-tables.ts';
+import { tableRoute } from './keys/table-route.ts';
 import { produceRoutes } from './produce/produce-routes.ts';
 import { sampleRoute } from './produce/sample-route.ts';
 import type { Encoding } from './produce/shapes.ts';
@@ -75,9 +79,12 @@ export function gatewayApp(options: GatewayAppOptions): GatewayApp {
   const members = new Members(options.consumerIdleMs);
   const idempotency = new Idempotency(options.ownClient);
   const scans = new Scans();
+  const tables = new SharedTables();
   const routes: readonly Route[] = [
     ...produceRoutes({ idempotency, uploads, v3Encoding: options.v3Encoding }),
     ...consumeRoutes(readers),
+    ...keyRoutes(),
+    tableRoute(tables, readers),
     scanRoute(scans),
     sampleRoute(),
     ...groupRoutes(members),
@@ -87,6 +94,7 @@ export function gatewayApp(options: GatewayAppOptions): GatewayApp {
   for (const { definition, accept } of routes) {
     app.on(definition.method, patternOf(definition.path), async (c) => {
       const caller = await callerOf(c);
+      refuseConditions(c, definition);
       const scope = { ...registries.of(caller), c, caller, client: caller.client, signal: c.req.raw.signal };
       const { run, ...input } = await accept(scope);
       return await around({ c, caller, route: definition, ...input }, () => serveRoute(run, caller));
@@ -105,6 +113,7 @@ export function gatewayApp(options: GatewayAppOptions): GatewayApp {
     *samples() {
       yield* scans.samples();
       yield gauge('moldau_gateway_reads', 'Open reads of partitions: long polls and streams.', readers.used);
+      yield gauge('moldau_gateway_tables', 'Tables in memory, which streams share.', tables.slots.used);
       yield gauge('moldau_gateway_uploads', 'Open streams of records to write.', uploads.used);
       yield gauge('moldau_gateway_consumers', 'Members of groups.', members.slots.used);
       for (const [outcome, count] of Object.entries(idempotency.counts))

@@ -22,6 +22,7 @@ export { RecordDecoder } from './decode/record-decoder.ts';
 export type { DecodedPart, DecodedRecord, Format } from './decode/shapes.ts';
 export { type Gateway, type GatewayOptions, startGateway } from './gateway.ts';
 export { type GatewayApp, type GatewayAppOptions, gatewayApp, type RouteCall } from './gateway-app.ts';
+export type { KeyHistory, KeyRecord } from './keys/shapes.ts';
 export type { SchemaSample } from './produce/sample-route.ts';
 export { FilterFailure } from './scan/filter/filter-record.ts';
 export type { FilterError, ScanEnd, ScanEvent, ScanProgress, ScanStart } from './scan/shapes.ts';

@@ -108,6 +108,7 @@ const STATUSES: readonly (readonly [number, readonly ClientErrorCode[]])[] = [
       'PRODUCER_FENCED',
       'INVALID_PRODUCER_EPOCH',
       'LOG_TRUNCATED',
+      'CONFLICT',
     ],
   ],
   [413, ['MESSAGE_TOO_LARGE', 'RECORD_LIST_TOO_LARGE']],

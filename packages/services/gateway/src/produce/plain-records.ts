@@ -1,6 +1,8 @@
 import { bytesOfString, type JsonPart, jsonPartBytes, jsonRecordOf, quoted } from '@moldau/base';
 import type { ProducerRecord, RecordHeader } from '@moldau/client';
 import { HttpError, parseJson } from '@moldau/http';
+import { MisfitError } from '@moldau/schemas';
+import { jsonTextOf } from '../decode/content.ts';
 import { type ChosenSchema, encodeBy, type SchemaEncoder } from './schema-encoder.ts';
 import type { ProduceQuery } from './shapes.ts';
 
@@ -33,7 +35,7 @@ export class PlainRecords {
     const record = jsonRecordOf(parseJson(text), text, { headerFormat: this.#query.header_format });
     const { key, value, isCopy, partition = this.#query.partition_id, timestamp = this.#query.timestamp } = record;
     return {
-      key: key === undefined ? await this.#keyOfQuery() : await this.#bytes('key', key, isCopy),
+      key: key === undefined ? await this.keyOfQuery() : await this.#bytes('key', key, isCopy),
       value: await this.#bytes('value', value, isCopy),
       headers: [...this.#headers, ...record.headers],
       partition,
@@ -50,12 +52,19 @@ export class PlainRecords {
         'INVALID_ARGUMENT',
         'a body of bytes is stored as it is: leave out the value_ parameters',
       );
-    return { key: await this.#keyOfQuery(), value, headers: this.#headers, partition, timestamp };
+    return { key: await this.keyOfQuery(), value, headers: this.#headers, partition, timestamp };
   }
 
-  #keyOfQuery(): Promise<Uint8Array | null> {
-    const json = this.#query.key ?? null;
-    return this.#bytes('key', { json, text: () => JSON.stringify(json) }, false);
+  /** A query has only text. If a schema does not take the key as a string, it is read as JSON. @throws HttpError */
+  async keyOfQuery(): Promise<Uint8Array | null> {
+    const { key = null } = this.#query;
+    try {
+      return await this.#bytes('key', { json: key, text: () => JSON.stringify(key) }, false);
+    } catch (error) {
+      const isMisfit = error instanceof HttpError && error.cause instanceof MisfitError;
+      if (!isMisfit || key === null || jsonTextOf(Buffer.from(key)) === undefined) throw error;
+      return await this.#bytes('key', { json: parseJson(key), text: () => key }, false);
+    }
   }
 
   /** Outside of a copy, an object with the name base64 is the caller's own JSON. */

@@ -1,16 +1,14 @@
 import { z } from '@hono/zod-openapi';
-import { childTexts, InputError, JsonError, memberTexts } from '@moldau/base';
+import { childTexts, memberTexts } from '@moldau/base';
 import type { ProducerRecord } from '@moldau/client';
 import {
   HttpError,
-  httpErrorOf,
   jsonResponse,
   mediaType,
   parseJson,
   readBytes,
   readText,
   stringifyJson,
-  textInUtf8,
   textStream,
 } from '@moldau/http';
 import { clusterIdOf } from '../app/cluster-id.ts';
@@ -20,15 +18,15 @@ import { parseRequestPart, type Route, route, type Scope } from '../app/route.ts
 import type { Slots } from '../app/slots.ts';
 import type { Idempotency } from '../idempotency/idempotency.ts';
 import { type DraftFactory, deliveries, untilInterrupted } from './deliveries.ts';
-import { bodyChunks, concatenatedObjects, type RecordText, recordLines } from './json-texts.ts';
+import { bodyChunks, concatenatedObjects, recordLines } from './json-texts.ts';
 import { PlainRecords } from './plain-records.ts';
+import { BODIES, bodyKind, KINDS, LINES, RECORDS_MAX, recordOf, recordsIn } from './record-bodies.ts';
 import { SchemaEncoder } from './schema-encoder.ts';
 import {
   BatchReport,
   DeliveryReport,
   Encoding,
   EntryId,
-  NewRecord,
   Outcomes,
   ProduceQuery,
   TypedBatch,
@@ -36,17 +34,7 @@ import {
 } from './shapes.ts';
 import { typedRecord } from './typed-records.ts';
 
-/** Records of a request whose response is made whole. */
-const RECORDS_MAX = 10_000;
 const STREAM_BYTES_MAX = 2 ** 40;
-const LINES = 'application/x-ndjson';
-const KINDS: ReadonlyMap<string, 'json' | 'lines' | 'bytes'> = new Map([
-  ['application/json', 'json'],
-  [LINES, 'lines'],
-  ['application/jsonl', 'lines'],
-  ['application/octet-stream', 'bytes'],
-  ['text/plain', 'bytes'],
-]);
 
 const TYPED_INPUT = {
   params: z.object({ cluster_id: z.string(), topic_name: z.string() }),
@@ -91,12 +79,7 @@ export function produceRoutes(parts: Parts): Route[] {
             description: 'A repetition with the same key writes nothing, and gets the first response.',
           }),
         }),
-        bodies: {
-          ...jsonContent(z.union([NewRecord, z.array(NewRecord)])),
-          [LINES]: { schema: NewRecord },
-          'application/octet-stream': {},
-          'text/plain': {},
-        },
+        bodies: BODIES,
         responses: {
           200: { description: 'All records are written. With JSON lines, check each line.', content: responses },
           207: { description: 'Some records of a list are written.', content: jsonContent(Outcomes) },
@@ -145,13 +128,7 @@ export function produceRoutes(parts: Parts): Route[] {
 
 async function produce(scope: Scope, topic: string, query: ProduceQuery, parts: Parts): Promise<Response> {
   const { c, signal } = scope;
-  const kind = KINDS.get(mediaType(c));
-  if (kind === undefined)
-    throw new HttpError(
-      415,
-      'UNSUPPORTED_MEDIA_TYPE',
-      `the Content-Type must be one of ${[...KINDS.keys()].join(', ')}`,
-    );
+  const kind = bodyKind(c);
   const records = new PlainRecords(query, new SchemaEncoder(scope, topic));
   const key = c.req.header('idempotency-key');
   if (kind === 'lines' && key === undefined) {
@@ -161,15 +138,11 @@ async function produce(scope: Scope, topic: string, query: ProduceQuery, parts: 
     return await streamedResponse(deliveries(scope, topic, drafts));
   }
   const body = await readBytes(c);
-  const { texts, isList } = kind === 'bytes' ? { texts: undefined, isList: false } : await recordTexts(body, kind);
-  const value = mediaType(c) === 'text/plain' ? textInUtf8(c, body) : body;
+  const { makers, isList } = await recordsIn(c, body, records);
   const write = async (): Promise<Outcome[]> => {
     await records.prepare();
-    const drafts = texts?.map((text) => plainDraft(() => recordOf(records, text))) ?? [
-      plainDraft(() => records.ofBytes(value)),
-    ];
     const lists: (readonly Outcome[])[] = [];
-    for await (const list of deliveries(scope, topic, drafts)) lists.push(list);
+    for await (const list of deliveries(scope, topic, makers.map(plainDraft))) lists.push(list);
     return lists.flat();
   };
   const { outcomes, isReplayed } =
@@ -243,50 +216,8 @@ function plainDraft(make: () => Promise<ProducerRecord>): DraftFactory<Outcome> 
   });
 }
 
-/** @throws HttpError with the number of the line */
-async function recordOf(records: PlainRecords, { lineNumber, read }: RecordText): Promise<ProducerRecord> {
-  try {
-    return await records.ofJson(read());
-  } catch (cause) {
-    if (lineNumber === undefined || !(cause instanceof HttpError || cause instanceof InputError)) throw cause;
-    const { status, code, message, errorCode } = httpErrorOf(cause);
-    throw new HttpError(status, code, `line ${lineNumber}: ${message}`, { errorCode, cause });
-  }
-}
-
 function streamedBody({ c }: Scope): AsyncIterable<Uint8Array> {
   return untilInterrupted(c.env.chunks(STREAM_BYTES_MAX), c.env.interrupted);
-}
-
-/** @throws HttpError, InputError */
-async function recordTexts(
-  body: Uint8Array,
-  kind: 'json' | 'lines',
-): Promise<{ texts: RecordText[]; isList: boolean }> {
-  let text = '';
-  if (kind === 'json') {
-    for await (const chunk of bodyChunks([body])) text += chunk;
-    if (!Array.isArray(parseBody(text))) return { texts: [{ read: () => text }], isList: false };
-  }
-  const texts: RecordText[] = [];
-  const all = kind === 'json' ? mapAsync(childTexts(text), (each) => ({ read: () => each })) : recordLines([body]);
-  for await (const each of all) {
-    if (texts.push(each) <= RECORDS_MAX) continue;
-    const message = `the body has more than ${RECORDS_MAX} records: send fewer, or JSON lines without Idempotency-Key`;
-    throw new HttpError(413, 'TOO_MANY_RECORDS', message);
-  }
-  return { texts, isList: true };
-}
-
-/** @throws HttpError */
-function parseBody(text: string): unknown {
-  try {
-    return parseJson(text);
-  } catch (error) {
-    if (!(error instanceof HttpError && error.cause instanceof JsonError && error.cause.kind === 'several'))
-      throw error;
-    throw new HttpError(400, 'INVALID_JSON', `the body has several JSON values: use ${LINES}, or send a list`);
-  }
 }
 
 /** Returns the response in one piece. If no record is written, it is the error of the first. */

@@ -8,7 +8,7 @@ import type { MiddlewareHandler } from 'hono';
 import { HttpError } from '../http-error.ts';
 import type { ListenOptions } from './listen-options.ts';
 
-const EXPOSED_HEADERS = 'location, retry-after, idempotent-replayed';
+const EXPOSED_HEADERS = 'etag, location, retry-after, idempotent-replayed';
 /** Probes and scrapers dial an address. Unlike a name, the owner of a page cannot point that at this server. */
 const PROBED_PATHS = ['/health', '/livez', '/metrics'];
 

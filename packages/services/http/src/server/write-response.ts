@@ -41,6 +41,8 @@ export async function writeResponse(outgoing: ServerResponse, response: Response
 
 async function compressIfAccepted(outgoing: ServerResponse, body: Uint8Array): Promise<Uint8Array> {
   if (body.length < COMPRESSED_BYTES_MIN || outgoing.hasHeader('content-encoding')) return body;
+  // A strong ETag stands for exactly these bytes.
+  if (String(outgoing.getHeader('etag')).startsWith('"')) return body;
   if (!COMPRESSIBLE.test(String(outgoing.getHeader('content-type')))) return body;
   outgoing.appendHeader('vary', 'accept-encoding');
   if (!acceptsGzip(outgoing.req.headers['accept-encoding'])) return body;
