@@ -20,7 +20,7 @@ const GUIDE = ['guide/http.md', 'reference/gateway.md']
 const env = { ...process.env, no_proxy: '*', NO_PROXY: '*' };
 const openPage = await browserOfFile();
 const site = createServer((_request, response) => {
-  const page = `<!doctype html><link rel="icon" href="data:,"><script type="module">${blocks('js').join('')}</script><body>`;
+  const page = `<!doctype html><link rel="icon" href="data:,"><script type="module">${blocks('js').join('')}globalThis.rows = rows;</script><body>`;
   response.setHeader('content-type', 'text/html').end(page);
 });
 let cluster: Cluster;
@@ -72,7 +72,7 @@ afterAll(async () => {
 describe.skipIf(onPath('curl') === undefined)('guide of HTTP', () => {
   test('each command of curl prints what the page shows', async () => {
     const steps = commands();
-    expect(steps).toHaveLength(10);
+    expect(steps).toHaveLength(11);
     for (const { command, shown } of steps.filter((each) => !each.command.includes('event-stream'))) {
       const { stdout } = await promisify(execFile)('sh', ['-c', command], { env });
       const pattern = shown.split('...').map(RegExp.escape);
@@ -101,12 +101,16 @@ describe.skipIf(onPath('curl') === undefined)('guide of HTTP', () => {
     expect(group).toMatchObject({ members: [], partitions: [{ committedOffset: 9n }] });
   });
 
-  test('the page of another origin writes a record and gets its event', async (context) => {
+  test('the page of another origin writes a record, gets its event, and follows a table', async (context) => {
     const page = await openPage(context, origin);
     await page.getByText('"from a page"').waitFor();
     expect((await page.textContent('body'))?.trim().replaceAll('\n', ' ')).toBe(
       '{"total":12} "a" "b" "1" "2" "//4=" "once" {"total":3} "x" "from a page"',
     );
+    const rows = () => page.evaluate('[...globalThis.rows?.values() ?? []]');
+    await expect.poll(rows, { timeout: 20_000 }).toEqual([{ balance: 100 }]);
+    await fetch(`http://${address}/topics/accounts/keys?key=ann`, { method: 'DELETE', headers: { 'if-match': '"1@0"' } });
+    await expect.poll(rows, { timeout: 20_000 }).toEqual([]);
   });
 
   test('SIGTERM ends the gateway cleanly, and a new process knows its keys', async () => {

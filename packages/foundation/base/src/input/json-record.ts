@@ -43,6 +43,7 @@ type Fields = Readonly<Record<string, unknown>>;
 
 const FIELDS = ['key', 'value', 'headers', 'partition_id', 'timestamp'];
 const ORIGIN = ['topic', 'partition', 'offset'];
+const OF_COPY = [...ORIGIN, 'version'];
 const OF_KCAT = ['payload', 'ts', 'tstype', 'broker'];
 const FORM = 'a record is an object with "value", and may have "key", "headers", "partition_id" and "timestamp"';
 
@@ -52,7 +53,7 @@ export function jsonRecordOf(json: unknown, text: string, options: Options = {})
   const isCopy = ORIGIN.every((name) => name in json);
   const isOfKcat = isCopy && 'payload' in json && !('value' in json);
   for (const name of Object.keys(json)) {
-    if (FIELDS.includes(name) || (isCopy && ORIGIN.includes(name)) || (isOfKcat && OF_KCAT.includes(name))) continue;
+    if (FIELDS.includes(name) || (isCopy && OF_COPY.includes(name)) || (isOfKcat && OF_KCAT.includes(name))) continue;
     if (options.onIgnored === undefined || !ORIGIN.includes(name)) {
       const hint = name === 'partition' ? 'write "partition_id"' : FORM;
       throw new InputError('fields', `the record has an unknown field ${quoted(name)}`, hint);

@@ -1,4 +1,4 @@
-import { InvalidArgumentError } from 'commander';
+import { InvalidArgumentError, Option } from 'commander';
 
 /** Returns the parser of an option that is a whole number. */
 export function integer(least: number): (text: string) => number {
@@ -29,4 +29,9 @@ export function integers(text: string): readonly number[] {
 export function nonEmpty(text: string): string {
   if (text === '') throw new InvalidArgumentError('It must not be empty.');
   return text;
+}
+
+/** Returns `--key-format`. A key with a schema, or in binary, cannot be typed as text. */
+export function keyFormatOption(): Option {
+  return new Option('--key-format <format>', 'how -k is written; default: text').choices(['text', 'hex', 'base64']);
 }

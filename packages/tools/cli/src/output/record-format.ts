@@ -1,24 +1,27 @@
 import { printableLines } from '@moldau/base';
-import type { Message } from '@moldau/client';
 import { usageError } from '../cli-error.ts';
 import { unescapeText } from '../input/escapes.ts';
-import { textOfBytes } from './record-json.ts';
+import { type ShownRecord, textOfBytes } from './record-json.ts';
 import { timeText } from './time-text.ts';
 
 /** Value of each verb of the format. */
-const VERBS: Readonly<Record<string, (message: Message) => string | Uint8Array>> = {
+const VERBS: Readonly<Record<string, (message: ShownRecord) => string | Uint8Array>> = {
   t: ({ topic }) => topic,
   p: ({ partition }) => String(partition),
   o: ({ offset }) => String(offset),
   k: ({ key }) => key ?? '',
   v: ({ value }) => value ?? '',
+  V: ({ version }) => {
+    if (version === undefined) throw usageError('%V needs -k, and a topic with key.index');
+    return version;
+  },
   h: ({ headers }) => headers.map(({ name, value }) => `${name}=${textOfBytes(value)}`).join(','),
   d: ({ timestamp }) => timeText(timestamp),
 };
 
 /** Help text. */
 export const FORMAT_HELP =
-  '%t topic, %p partition, %o offset, %k key, %v value, %h headers, %d time, %% a percent sign; \\n and \\t. No line end is added';
+  '%t topic, %p partition, %o offset, %k key, %v value, %V version, %h headers, %d time, %% a percent sign; \\n and \\t. No line end is added';
 
 /**
  * Returns a function that prints a record by a printf-like format. Keys and values are written unchanged, except to
@@ -29,8 +32,8 @@ export const FORMAT_HELP =
 export function recordFormat(
   format: string,
   { isTerminal = false }: { readonly isTerminal?: boolean | undefined } = {},
-): (message: Message) => Uint8Array {
-  const parts: (string | ((message: Message) => string | Uint8Array))[] = [];
+): (message: ShownRecord) => Uint8Array {
+  const parts: (string | ((message: ShownRecord) => string | Uint8Array))[] = [];
   for (const [token, escaped, verb] of format.matchAll(/\\(.)|%(.?)|[^\\%]+|\\$/gsu)) {
     if (escaped !== undefined) parts.push(unescapeText(token));
     else if (verb === '%') parts.push('%');

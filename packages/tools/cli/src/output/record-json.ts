@@ -4,11 +4,15 @@ import type { Message, RecordHeader } from '@moldau/client';
 /** UTF-8 text as a string, other bytes as `{"base64": "..."}`. */
 export type JsonBytes = string | { readonly base64: string } | null;
 
+/** A record, with the version that it has given its key if it was read by that. */
+export type ShownRecord = Message & { readonly version?: string };
+
 /** One line of `consume -o jsonl`, which `produce --input jsonl` can read. */
 export interface JsonRecord {
   readonly topic: string;
   readonly partition: number;
   readonly offset: bigint;
+  readonly version?: string;
   readonly timestamp: number;
   readonly key: JsonBytes;
   readonly value: JsonBytes;
@@ -20,12 +24,13 @@ export interface JsonHeader {
   readonly value: JsonBytes;
 }
 
-export function jsonRecord(message: Message): JsonRecord {
-  const { topic, partition, offset, timestamp, key, value, headers } = message;
+export function jsonRecord(message: ShownRecord): JsonRecord {
+  const { topic, partition, offset, version, timestamp, key, value, headers } = message;
   return {
     topic,
     partition,
     offset,
+    ...(version !== undefined && { version }),
     timestamp,
     key: jsonBytes(key),
     value: jsonBytes(value),

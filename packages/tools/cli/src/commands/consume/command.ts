@@ -1,7 +1,7 @@
 import { Option } from 'commander';
 import type { CliCommand } from '../../cli-command.ts';
 import { PREVIEWS } from '../../declarations.ts';
-import { integer, integers } from '../../input/option-values.ts';
+import { integer, integers, keyFormatOption } from '../../input/option-values.ts';
 import { OFFSET_HELP } from '../../input/start-offset.ts';
 import { FORMAT_HELP } from '../../output/record-format.ts';
 
@@ -13,6 +13,13 @@ export function addConsume(program: CliCommand): void {
     .option('-O, --offset <place>', OFFSET_HELP, 'start')
     .option('-n, --count <count>', 'stop after this number of records', integer(0))
     .option('-p, --partitions <numbers>', 'such as 0,2; default: all', integers)
+    .option(
+      '-k, --key <key>',
+      'only the records of this key; a topic with key.index is not scanned, and shows versions',
+    )
+    .addOption(keyFormatOption())
+    .option('--after <version>', 'with -k and key.index=history: start after this version')
+    .option('--last', 'with -k and key.index: print the last record, then stop; exit with 3 if there is none')
     .option('--until-end', 'read up to the current end, then stop; with -g, use -n instead')
     .option('-f, --format <format>', FORMAT_HELP)
     .option('-g, --group <group>', 'join this group: start at its committed offsets, commit printed records')

@@ -1,13 +1,12 @@
-import type { Message } from '@moldau/client';
 import { EXIT } from '../../cli-error.ts';
 import type { Context, OpenListing } from '../../context.ts';
 import { write } from '../../io.ts';
 import { recordFormat } from '../../output/record-format.ts';
-import { type JsonRecord, jsonRecord } from '../../output/record-json.ts';
+import { type JsonRecord, jsonRecord, type ShownRecord } from '../../output/record-json.ts';
 
 /** Prints records as they arrive. */
 export interface RecordPrinter {
-  print(messages: readonly Message[]): Promise<void>;
+  print(messages: readonly ShownRecord[]): Promise<void>;
   /** Returns the exit code. */
   end(): Promise<number>;
 }

@@ -2,7 +2,7 @@ import { ENCODINGS } from '@moldau/base';
 import { Option } from 'commander';
 import type { CliCommand } from '../../cli-command.ts';
 import { PREVIEWS } from '../../declarations.ts';
-import { collect, integer } from '../../input/option-values.ts';
+import { collect, integer, keyFormatOption } from '../../input/option-values.ts';
 
 /** Adds `moldau produce`. */
 export function addProduce(program: CliCommand): void {
@@ -17,6 +17,11 @@ export function addProduce(program: CliCommand): void {
     )
     .addOption(new Option('--encoding <name>', 'convert the input from this encoding to UTF-8').choices(ENCODINGS))
     .option('-k, --key <key>', 'use this key for all records')
+    .addOption(keyFormatOption())
+    .option(
+      '--if-version <version>',
+      'write all records, which have one key, only if it has this version; none: a new key',
+    )
     .option('-K, --key-separator <text>', 'text between key and value in each line (\\t is a tab)')
     .option('--separator <text>', 'CSV: text between cells; default: the tab, ; , or | of the header')
     .option('--columns <names>', 'CSV without a header: the names of its columns, such as id,name')

@@ -1,26 +1,21 @@
-import { counted, type Encoding, inUtf8, lines } from '@moldau/base';
-import type { Acks, CompressionType, ProducerRecord, TopicDescription } from '@moldau/client';
-import { CliError, EXIT, type Explanation, explain, usageError } from '../../cli-error.ts';
+import { counted, type Encoding } from '@moldau/base';
+import type { Acks, CompressionType, TopicDescription } from '@moldau/client';
+import { CliError, EXIT, type Explanation, usageError } from '../../cli-error.ts';
 import type { Context } from '../../context.ts';
-import { atLine } from '../../input/at-line.ts';
-import { LINE_BYTES_MAX } from '../../input/cells.ts';
 import { Deliveries } from '../../output/deliveries.ts';
 import type { JsonError } from '../../output/json.ts';
 import { checkPartitions, findTopic } from '../../partitions/topic-lookup.ts';
+import { appendLines } from './append.ts';
 import { InputProgress } from './input-progress.ts';
 import { type RecordMaker, type RecordOptions, recordMaker } from './record-maker.ts';
+import { sendLines } from './send-lines.ts';
 
 export interface ProduceOptions extends RecordOptions {
   readonly acks: string;
   readonly compression: CompressionType;
   readonly encoding?: Encoding;
+  readonly ifVersion?: string;
 }
-
-/** A control character is one byte in a record and six in JSON. */
-const JSON_LINE_BYTES_MAX = 6 * LINE_BYTES_MAX;
-
-/** Lines in which the header of a table is looked for. */
-const PREVIEW_LINES_MAX = 50;
 
 /** A shorter delivery timeout would expire before a partition has a new leader after a crash. */
 const DELIVERY_TIMEOUT_MS_MIN = 1_000;
@@ -29,6 +24,12 @@ const DELIVERY_TIMEOUT_MS_MIN = 1_000;
 export async function produce(context: Context, topic: string, options: ProduceOptions): Promise<number> {
   const maker = recordMaker(options, (text) => context.note(text));
   const acks = acksOf(options.acks);
+  const { ifVersion } = options;
+  if (ifVersion !== undefined) {
+    if (acks !== 'all' || options.partition !== undefined || options.compression !== 'none')
+      throw usageError('--if-version cannot be used with -p, --acks or --compression');
+    return await appendLines(context, topic, maker, { ...options, ifVersion });
+  }
   // Check before the first read: lines that are read from a pipe and not sent would be lost.
   const found = await findTopic(context, topic);
   if (options.partition !== undefined) checkPartitions(found, [options.partition]);
@@ -96,85 +97,6 @@ async function checkLines(
   if (badInput !== undefined) throw new CliError(badInput.code, badInput.message, badInput);
   await context.showNothing('ProducedList');
   return signal.aborted ? EXIT.interrupted : EXIT.done;
-}
-
-interface SendContext {
-  readonly context: Context;
-  readonly options: ProduceOptions;
-  /** Aborts when no more lines are to be read. */
-  readonly ended: AbortSignal;
-  readonly maker: RecordMaker;
-  /** Returns false if the producer's buffer is full. */
-  enqueue(record: ProducerRecord): boolean;
-  /** Waits for room in that buffer. */
-  ready(ended: AbortSignal): Promise<void>;
-  readonly progress: InputProgress;
-}
-
-/** Enqueues each line. A bad line ends the input and is returned; the lines before it are still sent. */
-async function sendLines(sending: SendContext): Promise<Explanation | undefined> {
-  const { context, options, ended, maker, enqueue, ready, progress } = sending;
-  const { stdin } = context.io;
-  const { encoding } = options;
-  const lineBytesMax = options.input === 'jsonl' ? JSON_LINE_BYTES_MAX : LINE_BYTES_MAX;
-  const stop = (): void => void stdin.destroy();
-  if (ended.aborted) stop();
-  ended.addEventListener('abort', stop, { once: true });
-  const send = async (record: ProducerRecord, number: number): Promise<void> => {
-    const where = (): string => `line ${number}`;
-    while (!ended.aborted && !atLine(where, () => enqueue(record))) await ready(ended);
-    progress.accepted();
-  };
-  // Doubtful records wait for the lines that have arrived with them, but not for later ones: `tail -f` may have none.
-  const held: [record: ProducerRecord, lineNumber: number][] = [];
-  let hasSent = false;
-  const release = async (): Promise<void> => {
-    hasSent ||= held.length > 0;
-    for (const [record, number] of held.splice(0)) await send(record, number);
-  };
-  let lineNumber = 0;
-  const where = (): string => `line ${lineNumber}`;
-  const take = (line: Uint8Array): Promise<void> | undefined => {
-    lineNumber++;
-    const record = atLine(where, () => maker.recordOf(line));
-    if (record === undefined) return undefined;
-    if (hasSent || !maker.isDoubtful()) return send(record, lineNumber);
-    held.push([record, lineNumber]);
-    return undefined;
-  };
-  let first: Uint8Array[] | undefined = maker.preview && [];
-  const takeFirst = async (): Promise<void> => {
-    const previewed = first;
-    if (previewed === undefined) return;
-    first = undefined;
-    maker.preview?.(previewed);
-    for (const line of previewed) await take(line);
-  };
-  async function* chunks(): AsyncIterable<Uint8Array> {
-    for await (const chunk of progress.measured(stdin)) {
-      yield chunk;
-      if (first !== undefined && maker.preview?.(first)) await takeFirst();
-      await release();
-    }
-  }
-  try {
-    for await (const line of lines(encoding === undefined ? chunks() : inUtf8(chunks(), encoding), lineBytesMax)) {
-      if (first === undefined) await take(line);
-      else if (first.push(line) === PREVIEW_LINES_MAX) await takeFirst();
-      if (ended.aborted) return undefined;
-    }
-    await takeFirst();
-    await release();
-    maker.end();
-  } catch (error) {
-    if (ended.aborted) return undefined;
-    const explained = explain(error);
-    if (explained === undefined) throw error;
-    return explained;
-  } finally {
-    ended.removeEventListener('abort', stop);
-  }
-  return undefined;
 }
 
 interface ProduceOutcome {

@@ -2,13 +2,13 @@ import { InputError, JsonError, jsonPartBytes, jsonRecordOf, parsePlainJson, quo
 import type { ProducerRecord, RecordHeader } from '@moldau/client';
 import { usageError } from '../../cli-error.ts';
 import { unescapeText } from '../../input/escapes.ts';
+import { type KeyOptions, keyOfOptions } from '../../input/key.ts';
 import { settings } from '../../input/settings.ts';
 import { type CsvOptions, CsvRows } from './csv-rows.ts';
 
 /** Options of `produce` that say how a line becomes a record. */
-export interface RecordOptions extends CsvOptions {
+export interface RecordOptions extends CsvOptions, KeyOptions {
   readonly input: 'lines' | 'jsonl' | 'csv';
-  readonly key?: string;
   readonly header?: readonly string[];
   readonly partition?: number;
 }
@@ -51,7 +51,7 @@ export function recordMaker(options: RecordOptions, note: Note): RecordMaker {
   if (input !== 'csv' && (options.separator ?? options.columns ?? keyColumn ?? options.valueColumn) !== undefined)
     throw usageError('--separator, --columns, --key-column and --value-column need --input csv');
   const headers = settings(header).map(([name, value]) => ({ name, value: Buffer.from(value) }));
-  const common = { key: key === undefined ? undefined : Buffer.from(key), headers, partition };
+  const common = { key: keyOfOptions(options), headers, partition };
   if (input === 'csv') return ofCsv(new CsvRows(options, note), common);
   const recordOf =
     input === 'jsonl' ? ofJson(common, note) : unlessMarked(ofLine(common, keySeparator && unescapeText(keySeparator)));

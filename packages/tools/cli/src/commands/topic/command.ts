@@ -16,7 +16,7 @@ export function addTopic(program: CliCommand): void {
     .description('create topics')
     .option('-p, --partitions <count>', "default: the cluster's num.partitions", integer(1))
     .option('-r, --replication-factor <count>', "default: the cluster's default.replication.factor", integer(1))
-    .option('-c, --config <name=value>', 'topic setting; repeatable', collect)
+    .option('-c, --config <name=value>', 'topic setting, such as key.index=history; repeatable', collect)
     .runs(PREVIEWS, async (context, names: string[], options) => (await load()).createTopics(context, names, options));
   topic
     .command('list')

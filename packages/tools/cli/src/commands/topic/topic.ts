@@ -100,6 +100,7 @@ interface PartitionRow {
   /** null: the leader did not answer. */
   readonly startOffset: bigint | null;
   readonly endOffset: bigint | null;
+  readonly keyIndex: string | undefined;
 }
 
 const PARTITION: readonly Column<PartitionRow>[] = [
@@ -113,21 +114,36 @@ const PARTITION: readonly Column<PartitionRow>[] = [
   { header: 'START', value: (row) => row.startOffset ?? '?', right: true },
   { header: 'END', value: (row) => row.endOffset ?? '?', right: true },
 ];
+const KEY_INDEX: Column<PartitionRow> = { header: 'KEY-INDEX', value: (row) => row.keyIndex ?? '' };
 
 export async function describeTopics(context: Context, names: readonly string[]): Promise<number> {
   const admin = await context.admin();
   const { topics, errors } = await describeEach(context, admin, names);
   const offsets = await partitionOffsets(context, admin, topics);
+  const indexes = await keyIndexes(context, topics);
   const items = topics.flatMap(({ name, topicId, partitions }) =>
     partitions.map((each) => {
       const key = `${name}/${each.partition}`;
       const [startOffset, endOffset] = [offsets.get(`${key}/earliest`) ?? null, offsets.get(`${key}/latest`) ?? null];
-      return { topic: name, topicId, ...each, startOffset, endOffset };
+      return { topic: name, topicId, ...each, startOffset, endOffset, keyIndex: indexes.get(name) };
     }),
   );
-  const code = await context.show({ kind: 'PartitionList', items, columns: PARTITION, errors });
+  const columns = indexes.size === 0 ? PARTITION : [...PARTITION, KEY_INDEX];
+  const code = await context.show({ kind: 'PartitionList', items, columns, errors });
   const isSilent = items.some(({ leaderId, endOffset }) => leaderId >= 0 && endOffset === null);
   return code === EXIT.done && isSilent ? EXIT.incomplete : code;
+}
+
+/** Returns the `key.index` of the topics that have one, as far as the user may see their configs. */
+async function keyIndexes(context: Context, topics: readonly TopicDescription[]): Promise<ReadonlyMap<string, string>> {
+  const { describedConfigs } = await import('@moldau/client/parts');
+  const client = await context.client();
+  const indexes = new Map<string, string>();
+  for (const { name } of topics) {
+    const keyIndex = (await describedConfigs(client, name, context.call))?.['key.index'] ?? 'none';
+    if (keyIndex !== 'none') indexes.set(name, keyIndex);
+  }
+  return indexes;
 }
 
 export async function addPartitions(context: Context, name: string, partitions: number): Promise<number> {
