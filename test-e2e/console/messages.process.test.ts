@@ -3,7 +3,7 @@ import type { Message, ProducerRecord } from '@moldau/client';
 import type { Locator, Page } from 'playwright-core';
 import { describe, expect, test } from 'vitest';
 import { accessibilityFaults, browserOfFile, overflowOnPhone } from './browser.ts';
-import { fill, press, shown, siteOfFile, visit } from './site.ts';
+import { confirm, fill, openDialog, press, shown, siteOfFile, visit } from './site.ts';
 
 const [open, site] = await Promise.all([browserOfFile(), siteOfFile()]);
 const PATIENT = { timeout: 60_000 };
@@ -49,6 +49,34 @@ const orders = await topicWith(
 );
 
 describe('console messages', () => {
+  test('a key is found in the index of a topic that has one, and otherwise by a scan', async (context) => {
+    const page = await open(context, `${site.url}/#/topics`);
+    const fields = { Name: 'accounts', Partitions: '1', 'Index of keys': 'The history of each key' };
+    await confirm(await openDialog(page, 'Create topic', fields), 'Create');
+    const key = '007/\\E. <b>';
+    const records = [key, `${key}x`, key].map((each) => ({ key: bytes(each), value: bytes('{"paid":5}') }));
+    await site.client.admin().createTopics([{ name: 'latest', partitions: 1, configs: { 'key.index': 'last' } }]);
+    await Promise.all([send('accounts', records), send('latest', records), topicWith('unindexed', records)]);
+    const search = (topic: string, filter: string) =>
+      visit(page, `#/topics/${topic}/messages?${new URLSearchParams({ by: 'key', filter })}`);
+    const scans: string[] = [];
+    page.on('request', (request) => void (request.url().includes('/scan') && scans.push(request.url())));
+    await search('accounts', key);
+    await expectOffsets(page, [2, 0]);
+    await shown(page, 'version 2@0');
+    expect(await overflowOnPhone(page)).toBe(0);
+    await search('latest', key);
+    await expectOffsets(page, [2]);
+    await search('latest', '7');
+    await shown(page, 'The key is new or deleted');
+    expect(scans).toEqual([]);
+    await search('unindexed', key);
+    await expectOffsets(page, [2, 0]);
+    await visit(page, '#/topics/accounts/partitions');
+    await shown(page, 'key.index=history');
+    expect(await page.getByRole('button', { name: /Add partitions|Delete records/ }).count()).toBe(0);
+  });
+
   test('Enter searches, the address has the search, and each end has its reason', async (context) => {
     const page = await open(context, `${orders}/messages`);
     await expectOffsets(page, numbers(100, 1_100).reverse());

@@ -117,6 +117,24 @@ describe('gateway on a locked cluster', () => {
     expect((await write('bob')).status).toBe(403);
   });
 
+  test("a table is shared with no other login, and ends with its caller's right", async () => {
+    const path = '/topics/orders/table';
+    const acl = { principal: 'User:gil', operation: 'read', resourceType: 'topic', resourceName: 'orders' } as const;
+    const gil = { authorization: `Bearer ${provider.token('gil', true)}` };
+    await admin.admin().createAcls([acl]);
+    await until('the ACL applies', async () => (await api.get(READ, gil)).status === 200);
+    const [revoked, kept] = [api.listen(path, gil), api.listen(path, as('ann'))];
+    await until('both are ready', () => [revoked, kept].every(({ text }) => text.includes('event: ready')));
+    expect((await api.get(path, as('bob'))).status).toBe(403);
+    await admin.admin().deleteAcls([acl]);
+    await until('a new stream is refused', async () => (await api.get(READ, gil)).status === 403);
+    expect((await api.get(path, gil)).status).toBe(403);
+    await api.post(WRITE, { key: 'k', value: 'too late' }, as('ann'));
+    await until('one has ended, and the other has the row', () => revoked.isOver && kept.text.includes('too late'));
+    expect(revoked.text).toContain('TOPIC_AUTHORIZATION_FAILED');
+    expect(revoked.text).not.toContain('too late');
+  });
+
   test('a changed password ends its streams, also on the open connections of the Kafka protocol', async () => {
     const bootstrap = cluster.local.kafkaBootstrap.map((address) => `kafka://${address}`);
     const gateway = await another({

@@ -11,10 +11,13 @@ export const CLUSTER = '/v3/clusters/-';
 export class ApiError extends Error {
   /** The HTTP status; 0 if there was no response. */
   readonly status: number;
+  /** The code of the rejection, if it has one. */
+  readonly code: unknown;
 
-  constructor(status: number, message: string, options?: ErrorOptions) {
+  constructor(status: number, message: string, options?: ErrorOptions & { readonly code?: unknown }) {
     super(message, options);
     this.status = status;
+    this.code = options?.code;
   }
 }
 
@@ -67,12 +70,16 @@ export async function request(
   });
   if (response.ok) return response;
   if (response.status === 401 && session.value?.needs_sign_in) session.set({ ...session.value, is_signed_in: false });
-  throw new ApiError(response.status, await rejectionOf(response));
+  throw await rejectionOf(response);
 }
 
-async function rejectionOf(response: Response): Promise<string> {
+async function rejectionOf(response: Response): Promise<ApiError> {
+  const { status } = response;
   const isJson = response.headers.get('content-type')?.includes('json');
-  const { message } = isJson ? (parseJson(await response.text()) as { readonly message?: unknown }) : {};
-  if (typeof message === 'string') return message;
-  return `The response has the status ${response.status} and no reason. Check the proxy in front of the console.`;
+  const { message, code } = isJson ? (parseJson(await response.text()) as Readonly<Record<string, unknown>>) : {};
+  if (typeof message === 'string') return new ApiError(status, message, { code });
+  return new ApiError(
+    status,
+    `The response has the status ${status} and no reason. Check the proxy in front of the console.`,
+  );
 }

@@ -61,7 +61,20 @@ export function scanParameters({ filter, by, columns, ...search }: SearchQuery):
     limit: isLive ? LIVE_RECORDS_PER_SECOND : search.limit,
     field: fieldsIn(columns),
     max_length: PREVIEW_LENGTH,
+    ...(by === 'key' && filter !== '' && wholeKey(filter)),
   };
+}
+
+/** Returns the parameters of a scan for exactly this key. RE2 takes all between \Q and \E literally. */
+function wholeKey(key: string): Query {
+  return { text: undefined, pattern: `^\\Q${key.replaceAll('\\E', '\\E\\\\E\\Q')}\\E$`, in: 'key', match_case: true };
+}
+
+/** Converts a search to the parameters of a read by key. Returns undefined if only a scan can do what it asks. */
+export function keyParameters(search: SearchQuery): Query | undefined {
+  const { by, filter: key, order, partitions, offset, since, until, key_format, value_format, columns } = search;
+  if (by !== 'key' || key === '' || order === 'live' || partitions + offset + since + until !== '') return undefined;
+  return { key, key_format, value_format, field: fieldsIn(columns), max_length: PREVIEW_LENGTH, json_as_text: true };
 }
 
 /** Splits a list of fields, such as `value.price,value['a,b']`, at the commas outside quotes. */

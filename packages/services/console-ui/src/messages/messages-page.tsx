@@ -42,7 +42,7 @@ export function MessagesPage({ name: topic, query }: PageProps) {
       )}
       <ColumnPicker columns={given.columns} rows={state.rows} onChange={(columns) => submit({ ...given, columns })} />
       <SearchFaults topic={topic} query={given} state={state} />
-      {state.start === undefined && state.phase === 'broken' ? null : (
+      {state.start === undefined && !state.isIndexed && state.phase === 'broken' ? null : (
         <section class="card" aria-label="Records">
           <SearchStatus search={search} state={state} isFiltered={given.filter !== ''} />
           <RecordList topic={topic} query={given} state={state} onContinue={() => search.run()} />

@@ -98,6 +98,7 @@ function Row({ topic, query, record }: Pick<RecordListProps, 'topic' | 'query'> 
           <td colSpan={fields.length || 1}>
             <div class="row tight">
               {value === null ? <Badge tone="warn">tombstone</Badge> : <Preview part={value} marked={marked} />}
+              {'version' in record && <Badge>version {String(record.version)}</Badge>}
               {headers > 0 && <Badge>{pluralize(headers, 'header')}</Badge>}
             </div>
           </td>
@@ -154,6 +155,8 @@ function NoRecords({ state, isFiltered }: { readonly state: SearchState; readonl
       <Empty title="Searching…" />
     );
   if (phase !== 'done') return <Empty title="Nothing found so far">Press Continue to search further.</Empty>;
+  if (state.isIndexed)
+    return <Empty title="The key is new or deleted">For a key in binary, choose its format in “Key as”.</Empty>;
   if (isFiltered && counts.scanned_records > 0)
     return (
       <Empty title="No record matches">

@@ -11,6 +11,7 @@ const ORDERS = [
 ] as const;
 const KINDS = [
   ['text', 'Text'],
+  ['key', 'Exact key'],
   ['pattern', 'Pattern'],
   ['cel', 'CEL'],
 ] as const;
@@ -36,6 +37,7 @@ const LIMITS = ['20', '100', '500', '1000'];
 
 const EXAMPLES: Readonly<Record<string, string>> = {
   text: 'Text in the key, the value or a header',
+  key: 'The whole key; a topic with an index needs no scan',
   pattern: 'order-\\d+ (a regular expression of RE2)',
   cel: 'value.price > 100 && headers.source == "web"',
 };
@@ -77,6 +79,7 @@ export function SearchForm({ given, onSearch }: SearchFormProps) {
     },
   });
   const isLive = draft.order === 'live';
+  const isTextual = draft.by === 'text' || draft.by === 'pattern';
   return (
     <search class="card card-body">
       <form
@@ -114,13 +117,13 @@ export function SearchForm({ given, onSearch }: SearchFormProps) {
                   {...chosen('limit')}
                 />
               )}
-              {draft.by !== 'cel' && <SelectField label="Look in" options={PARTS} {...chosen('in')} />}
+              {isTextual && <SelectField label="Look in" options={PARTS} {...chosen('in')} />}
               <SelectField label="Key as" options={FORMATS} {...chosen('key_format')} />
               <SelectField label="Value as" options={FORMATS} {...chosen('value_format')} />
               <SelectField label="Transactions" options={ISOLATIONS} {...chosen('isolation')} />
             </div>
             <div class="row search-checks">
-              {draft.by !== 'cel' && <CheckField label="Match case" {...checked('match_case')} />}
+              {isTextual && <CheckField label="Match case" {...checked('match_case')} />}
               {!isLive && <CheckField label="Count all matches" {...checked('count')} />}
               <Button look="quiet" onClick={() => onSearch(SEARCH_DEFAULTS)}>
                 Reset the search

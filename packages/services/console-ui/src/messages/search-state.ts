@@ -1,5 +1,13 @@
 /** The state of a search for records, and how each event of the server changes it. All its lists are bounded. */
-import type { DecodedRecord, FilterError, ScanEnd, ScanEvent, ScanProgress, ScanStart } from '@moldau/gateway';
+import type {
+  DecodedRecord,
+  FilterError,
+  KeyHistory,
+  ScanEnd,
+  ScanEvent,
+  ScanProgress,
+  ScanStart,
+} from '@moldau/gateway';
 
 export const ROWS_MAX = 1_000;
 /** The most records that a live search lists. Its list is drawn again several times a second. */
@@ -20,6 +28,8 @@ type Counts = Pick<ScanProgress, (typeof COUNTS)[number]>;
 
 export interface SearchState {
   readonly isLive: boolean;
+  /** Whether the records come from the index of the keys. The cursor is a version then. */
+  readonly isIndexed: boolean;
   /**
    * The phase of the search. `halted`: the user has stopped it. `broken`: the request has failed. The others are the
    * server's reasons for ending it.
@@ -54,6 +64,7 @@ export function firstState(isLive: boolean): SearchState {
   const lists = { rows: [], removed: 0, held: undefined, unseen: 0, errors: [], notices: [], recent: [] };
   return {
     isLive,
+    isIndexed: false,
     phase: 'running',
     error: undefined,
     start: undefined,
@@ -83,6 +94,24 @@ export function afterEvent(before: SearchState, { event, data }: ScanEvent): Sea
     case 'end':
       return { ...state, phase: data.reason, error: data.reason === 'failed' ? new Error(data.message) : undefined };
   }
+}
+
+/** Adds a page of a key. The index reads only forwards, so only a history that fits one page can begin with its newest record. */
+export function afterKeyPage(
+  before: SearchState,
+  { records, has_more }: KeyHistory,
+  isNewestFirst: boolean,
+): SearchState {
+  const isWhole = before.cursor === undefined && !has_more;
+  const state: SearchState = {
+    ...before,
+    isIndexed: true,
+    phase: has_more ? 'records' : 'done',
+    cursor: records.at(-1)?.version ?? before.cursor,
+    counts: { ...before.counts, matched_records: before.counts.matched_records + records.length },
+    notices: isNewestFirst && !isWhole ? ['This history is long, so it is listed oldest first.'] : [],
+  };
+  return withRecords(state, isNewestFirst && isWhole ? records.toReversed() : records);
 }
 
 function withRecords(state: SearchState, records: readonly DecodedRecord[]): SearchState {

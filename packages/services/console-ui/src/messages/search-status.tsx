@@ -30,7 +30,7 @@ interface SearchStatusProps {
  * Shows the progress of a search, and its buttons. Screen readers announce only a change of its phase, such as its end.
  */
 export function SearchStatus({ search, state, isFiltered }: SearchStatusProps) {
-  const { phase, isLive, counts, held } = state;
+  const { phase, isLive, isIndexed, counts, held } = state;
   const isRunning = phase === 'running';
   const [tone, word] = isRunning && isLive && state.start ? liveWord(held !== undefined) : PHASES[phase];
   const found = pluralize(counts.matched_records, isFiltered ? 'match' : 'record', isFiltered ? 'matches' : 'records');
@@ -51,10 +51,12 @@ export function SearchStatus({ search, state, isFiltered }: SearchStatusProps) {
           {!isRunning && <span class="unseen">, {found}</span>}
         </span>
         <strong>{found}</strong>
-        <span class="muted search-facts">{facts.filter(Boolean).join(' · ')}</span>
+        <span class="muted search-facts">
+          {isIndexed ? 'from the index of the keys' : facts.filter(Boolean).join(' · ')}
+        </span>
       </div>
       <div class="row">
-        {!isLive && <Meter label="Share of the search that is done" share={state.shareDone} />}
+        {!isLive && !isIndexed && <Meter label="Share of the search that is done" share={state.shareDone} />}
         {isLive && <Button onClick={() => search.pause(held === undefined)}>{held ? 'Resume' : 'Pause'}</Button>}
         <Button disabled={phase === 'done'} onClick={() => (isRunning ? search.stop() : search.run())}>
           {isRunning ? 'Stop' : 'Continue'}

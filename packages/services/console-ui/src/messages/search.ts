@@ -1,8 +1,16 @@
-import { type SearchQuery, scanParameters } from '../api/search-query.ts';
+import { keyParameters, type SearchQuery, scanParameters } from '../api/search-query.ts';
 import type { Query } from '../state/address.ts';
 import { Store } from '../state/store.ts';
+import { keyPage } from './key-page.ts';
 import { scanEvents } from './scan-events.ts';
-import { afterEvent, continueSearch, firstState, type SearchState, setSearchPaused } from './search-state.ts';
+import {
+  afterEvent,
+  afterKeyPage,
+  continueSearch,
+  firstState,
+  type SearchState,
+  setSearchPaused,
+} from './search-state.ts';
 
 /** The shortest time between two updates of the progress, so that the page stays responsive during a fast scan. */
 const DRAW_MS = 100;
@@ -12,6 +20,9 @@ export class Search {
   readonly shown: Store<SearchState>;
   readonly #topic: string;
   readonly #parameters: Query;
+  readonly #isNewestFirst: boolean;
+  /** Undefined if the search needs a scan. */
+  #keyParameters: Query | undefined;
   #state: SearchState;
   #request = new AbortController();
   #drawing: number | undefined;
@@ -19,6 +30,8 @@ export class Search {
   constructor(topic: string, query: SearchQuery) {
     this.#topic = topic;
     this.#parameters = scanParameters(query);
+    this.#keyParameters = keyParameters(query);
+    this.#isNewestFirst = query.order === 'newest';
     this.#state = firstState(query.order === 'live');
     this.shown = new Store(this.#state);
   }
@@ -44,6 +57,12 @@ export class Search {
   }
 
   async #follow(signal: AbortSignal): Promise<void> {
+    if (this.#keyParameters !== undefined) {
+      const page = await keyPage(this.#topic, { ...this.#keyParameters, after: this.#state.cursor }, signal);
+      if (signal.aborted) return;
+      if (page !== undefined) return this.#show(afterKeyPage(this.#state, page, this.#isNewestFirst));
+      this.#keyParameters = undefined;
+    }
     for await (const event of scanEvents(this.#topic, { ...this.#parameters, cursor: this.#state.cursor }, signal)) {
       if (signal.aborted) return;
       this.#state = afterEvent(this.#state, event);

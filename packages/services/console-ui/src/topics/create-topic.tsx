@@ -15,11 +15,13 @@ export function CreateTopic({ onClose }: { readonly onClose: () => void }) {
   const [replicas, setReplicas] = useState('');
   const [policy, setPolicy] = useState('');
   const [hours, setHours] = useState('');
+  const [keyIndex, setKeyIndex] = useState('');
   const [others, setOthers] = useState('');
   const create = async (): Promise<string> => {
     const configs = settingsOf('Other configs', others);
-    if (policy !== '') configs.push({ name: 'cleanup.policy', value: policy });
-    if (hours !== '')
+    if (keyIndex !== '') configs.push({ name: 'key.index', value: keyIndex });
+    if (keyIndex === '' && policy !== '') configs.push({ name: 'cleanup.policy', value: policy });
+    if (keyIndex === '' && hours !== '')
       configs.push({ name: 'retention.ms', value: String(Math.round(amountOf('Retention', hours) * HOUR_MS)) });
     const request: CreateTopicRequest = {
       topic_name: name,
@@ -45,20 +47,33 @@ export function CreateTopic({ onClose }: { readonly onClose: () => void }) {
         <TextField label="Partitions" type="whole" placeholder="Default" value={partitions} onChange={setPartitions} />
         <TextField label="Replicas" type="whole" placeholder="Default" value={replicas} onChange={setReplicas} />
       </div>
-      <div class="fields">
-        <SelectField
-          label="Cleanup"
-          options={[
-            ['', 'Default'],
-            ['delete', 'Delete old records'],
-            ['compact', 'Compact by key'],
-            ['compact,delete', 'Compact and delete'],
-          ]}
-          value={policy}
-          onChange={setPolicy}
-        />
-        <TextField label="Retention in hours" placeholder="Default" value={hours} onChange={setHours} />
-      </div>
+      <SelectField
+        label="Index of keys"
+        hint="It allows reads by key and conditional appends. Nothing expires then, and the choice is final."
+        options={[
+          ['', 'None'],
+          ['last', 'The last record of each key'],
+          ['history', 'The history of each key'],
+        ]}
+        value={keyIndex}
+        onChange={setKeyIndex}
+      />
+      {keyIndex === '' && (
+        <div class="fields">
+          <SelectField
+            label="Cleanup"
+            options={[
+              ['', 'Default'],
+              ['delete', 'Delete old records'],
+              ['compact', 'Compact by key'],
+              ['compact,delete', 'Compact and delete'],
+            ]}
+            value={policy}
+            onChange={setPolicy}
+          />
+          <TextField label="Retention in hours" placeholder="Default" value={hours} onChange={setHours} />
+        </div>
+      )}
       <TextArea
         label="Other configs"
         rows={3}

@@ -53,6 +53,12 @@ export function PartitionsPage({ name }: PageProps) {
                 {formatByteRate(topic.traffic?.bytes_out_per_second)}
               </Stat>
             </Stats>
+            {hasIndex(topic) && (
+              <p class="muted">
+                This topic has <code>key.index={topic.key_index}</code>. Its number of partitions is fixed, and only a
+                tombstone deletes a key.
+              </p>
+            )}
             <PartitionsTable topic={topic} />
             <UpperBounds rows={topic.partitions} />
             <RecentEvents about={{ topic: name }} />
@@ -66,6 +72,7 @@ export function PartitionsPage({ name }: PageProps) {
 
 function PartitionsTable({ topic }: { readonly topic: TopicDetail }) {
   const { topic_name: name } = topic;
+  const isIndexed = hasIndex(topic);
   return (
     <Table
       title="Partitions"
@@ -74,15 +81,19 @@ function PartitionsTable({ topic }: { readonly topic: TopicDetail }) {
       sortBy="Partition"
       tools={
         <>
-          <ChangeButton dialog={(close) => <AddPartitions topic={topic} onClose={close} />}>
-            Add partitions
-          </ChangeButton>
+          {!isIndexed && (
+            <ChangeButton dialog={(close) => <AddPartitions topic={topic} onClose={close} />}>
+              Add partitions
+            </ChangeButton>
+          )}
           <ChangeButton dialog={(close) => <Reassign plan="SPREAD" topic={name} onClose={close} />}>
             Reassign
           </ChangeButton>
-          <ChangeButton danger dialog={(close) => <DeleteRecords topic={name} onClose={close} />}>
-            Delete records
-          </ChangeButton>
+          {!isIndexed && (
+            <ChangeButton danger dialog={(close) => <DeleteRecords topic={name} onClose={close} />}>
+              Delete records
+            </ChangeButton>
+          )}
         </>
       }
       columns={[
@@ -117,6 +128,10 @@ function PartitionsTable({ topic }: { readonly topic: TopicDetail }) {
       ]}
     />
   );
+}
+
+function hasIndex({ key_index }: TopicDetail): boolean {
+  return key_index !== null && key_index !== 'none';
 }
 
 function stateOf({ leader_id, replicas, isr, adding_replicas, removing_replicas }: PartitionSummary): Mark {

@@ -83,6 +83,7 @@ export const TopicSummary = z
     undelete_ms: Long.nullable().optional().openapi({ description: 'Likewise: how long it is kept after a deletion.' }),
     cleanup_policy: z.string().nullable(),
     retention_ms: z.number().nullable(),
+    key_index: z.string().nullable().openapi({ description: '`none`, `last` or `history`.' }),
     traffic: Traffic.nullable(),
   })
   .openapi('TopicSummary');

@@ -12,6 +12,7 @@ interface Policy {
   readonly 'cleanup.policy': string | undefined;
   readonly 'retention.ms': string | undefined;
   readonly 'segment.bytes': string | undefined;
+  readonly 'key.index': string;
   readonly isTiered: boolean;
   readonly atMs: number;
 }
@@ -46,7 +47,7 @@ export async function cleanupPolicies(
   for (const [name, policy] of recent) if (atMs - policy.atMs >= POLICY_AGE_MS_MAX) recent.delete(name);
   const known = new Map(isAll ? recent : []);
   const asked = names.filter((name) => !known.has(name));
-  const lacks = ['cleanup_policy', 'retention_ms', 'is_plumbing'];
+  const lacks = ['cleanup_policy', 'retention_ms', 'key_index', 'is_plumbing'];
   const described = await gaps.optional('configs', readableConfigs(client.admin(), asked, gaps.call), lacks);
   for (const { name, entries } of described ?? []) {
     const value = (setting: string): string | undefined => entries.find((entry) => entry.name === setting)?.value;
@@ -54,6 +55,7 @@ export async function cleanupPolicies(
       'cleanup.policy': value('cleanup.policy'),
       'retention.ms': value('retention.ms'),
       'segment.bytes': value('segment.bytes'),
+      'key.index': value('key.index') ?? 'none',
       isTiered: value('remote.storage.enable') === 'true',
       atMs,
     };

@@ -60,6 +60,7 @@ export async function summariseTopics(scope: AdminScope, name: string | undefine
       ...bucket,
       cleanup_policy: policy?.['cleanup.policy'] ?? null,
       retention_ms: policy?.['retention.ms'] ? Number(policy['retention.ms']) : null,
+      key_index: policy?.['key.index'] ?? null,
       traffic: rates?.topics.get(topic.name) ?? null,
     };
     return { summary, partitions };
