@@ -20,6 +20,7 @@ function withTopics(): ScriptedCluster {
 describe('topics', () => {
   test('describe: exit code 4 if a leader does not tell its offsets, but not if there is no leader', async () => {
     const cluster = withTopics();
+    cluster.configs = [];
     Object.assign(cluster.topics.get('orders')?.[1] ?? {}, { leaderId: -1, isr: [] });
     expect((await cluster.run(['topic', 'describe', 'orders'])).code).toBe(0);
     cluster.unreachablePath = ApiService.listOffsets.path;
