@@ -229,7 +229,7 @@ export class Stream<K, V> {
     );
   }
 
-  /** Joins each record with the row that its key had at the record's time, or the current one if it is computed. Changes of the table have no result. */
+  /** Joins each record with the row that its key had at the record's time, or at its place in the input if the table is computed. Changes of the table have no result. */
   joinTable<R, Out>(
     table: Table<NonNullable<K>, R>,
     joiner: Joiner<NonNullable<V>, R, Out>,

@@ -4,16 +4,18 @@ import {
   extend,
   type Flow,
   isPresent,
+  type JoiningStream,
   labelOf,
   requireCodec,
   type TableFlow,
 } from '../steps/flow.ts';
 import { checkPlacement, partitionerTo } from '../steps/placement.ts';
-import { type GlobalTable, isBeforeCompacted } from '../steps/tables.ts';
+import type { GlobalTable } from '../steps/tables.ts';
 import { keepKeyed, keepValued, repartition } from '../steps/topics.ts';
 import { JoinedKeys } from '../stores/joined-keys.ts';
+import type { Stamped } from '../stores/layout.ts';
 import { encoderOf, guarded } from '../task/failure.ts';
-import { BEFORE_ALL, later } from '../task/place.ts';
+import { BEFORE_ALL, later, type Place } from '../task/place.ts';
 import { perTask, type TaskContext } from '../task/task-context.ts';
 import type { Duration } from '../topology/duration.ts';
 import type { Receive } from '../topology/graph.ts';
@@ -28,7 +30,7 @@ export interface TableJoinOptions {
   readonly grace?: Duration | undefined;
 }
 
-/** Joins each record with the row that its key had at the time of the record, or with the current one if it is computed. */
+/** Joins each record with the row that its key had at the time of the record, or at its place if the table is computed. */
 export function joinStreamTable<K, L, R, Out>(
   stream: Flow<K | null, L | null>,
   table: TableFlow<K, R>,
@@ -48,53 +50,61 @@ export function joinStreamTable<K, L, R, Out>(
   const input = placement === undefined ? placed : { ...placed, anchor: stream.anchor };
   input.graph.copartition([...input.origins, ...table.origins]);
   const { graceMs } = graceOf(grace);
-  const step = {
-    kind: `${kindOf(joiners)}Table`,
-    inputs: [table.outlet.step],
+  const readsHistory = hasOwnTimes(steps, table.outlet.step);
+  const joining: JoiningStream = {
     time: input.time,
-    tableTime: table.time,
-    readsHistory: hasOwnTimes(steps, table.outlet.step),
+    readsHistory,
+    graceMs: () => (grace === undefined ? Math.max(graceMs, graceAfterMs(steps, joined.outlet.step)) : graceMs),
   };
-  const joinedKeysOf = step.readsHistory ? undefined : reportMissedUpdates(table, name);
-  const tableSources = table.time.sources.filter((source) => !input.time.sources.includes(source));
+  const readerOf: ReaderOf<K, R> = readsHistory
+    ? (task) => table.lookup(task, joining)
+    : rowsByPlace(table, joining, name);
+  const kind = `${kindOf(joiners)}Table`;
+  const step = { kind, inputs: [table.outlet.step], time: input.time, tableTime: table.time, readsHistory };
   const joined = extend<K | null, L, K | null, Out>(input, step, (next, task) => {
-    const [read, joinedKeys] = [table.lookup(task), joinedKeysOf?.(task)];
+    const read = readerOf(task);
     return lookUpAndJoin(
       { task, name, joiners, next },
       (_value, rowKey) => rowKey,
-      (rowKey: K, atMs) => {
-        if (!step.readsHistory && isBeforeCompacted(task, tableSources)) return undefined;
-        const place = task.place ?? { ...BEFORE_ALL, timeMs: Math.min(atMs, input.time.of(task)) };
+      (rowKey: K, timestamp) => {
+        const place = task.place ?? { ...BEFORE_ALL, timeMs: Math.min(timestamp, input.time.of(task)) };
         task.joined = later(task.joined, place);
-        joinedKeys?.note(rowKey, place.timeMs);
-        const row = read(rowKey, atMs);
+        const row = read(rowKey, timestamp, place);
         return row === EXPIRED ? undefined : row.value;
       },
     );
   });
   for (const before of stepsBefore(steps, table.outlet.step)) before.needOrder?.();
-  table.needHistory?.({
-    time: input.time,
-    graceMs: () => (grace === undefined ? Math.max(graceMs, graceAfterMs(steps, joined.outlet.step)) : graceMs),
-  });
+  table.needHistory?.(joining);
   return { ...joined, key };
 }
 
 /**
- * Makes a dead letter of an update of a computed table if a record has missed it. Such a row has no time of its own, so
- * the order of the input decides. Returns where the join must note its keys.
+ * Reads a computed table. Its rows have no times of their own, so the order of the input decides. An update that a record
+ * has missed becomes a dead letter.
  */
-function reportMissedUpdates<K>(table: TableFlow<K, unknown>, name: string): (task: TaskContext) => JoinedKeys<K> {
+function rowsByPlace<K, V>(table: TableFlow<K, V>, stream: JoiningStream, name: string): ReaderOf<K, V> {
   const encodeKey = encoderOf(name, requireCodec(table.key, 'key', name));
   const joinedKeysOf = perTask((task) => new JoinedKeys(task, encodeKey));
+  const sources = table.time.sources.filter((source) => !stream.time.sources.includes(source));
   table.outlet.attach((task) => {
     const joinedKeys = joinedKeysOf(task);
     return (key) => {
       if (task.isOvertaken && (task.place?.timeMs ?? 0) <= joinedKeys.latestMs(key)) task.drop(name, 'late');
     };
   });
-  return joinedKeysOf;
+  return (task) => {
+    const [read, joinedKeys] = [table.lookup(task, stream), joinedKeysOf(task)];
+    return (key, timestamp, { timeMs }) => {
+      if (timeMs < (task.host.compactedMs?.(sources) ?? -1)) return EXPIRED;
+      joinedKeys.note(key, timeMs);
+      // A result that time has released has no place, and meets the current row.
+      return read(key, task.place && Math.max(timeMs, timestamp));
+    };
+  };
 }
+
+type ReaderOf<K, V> = (task: TaskContext) => (key: K, timestamp: number, place: Place) => Stamped<V | null>;
 
 /** Joins each record with a row of a global table. */
 export function joinStreamGlobal<K, L, G, R, Out>(

@@ -1,4 +1,4 @@
-import { ABSENT, labelOf, type TableFlow } from '../steps/flow.ts';
+import { ABSENT, EXPIRED, labelOf, type TableFlow } from '../steps/flow.ts';
 import { REPARTITION_A_TABLE } from '../steps/placement.ts';
 import { leastTime } from '../topology/flow-time.ts';
 import { TopologyError } from '../topology-error.ts';
@@ -56,10 +56,14 @@ export function joinTables<K, L, R, Out>(
     needOld() {
       isOldNeeded = true;
     },
-    lookup(task) {
-      const [readLeft, readRight] = [left.lookup(task), right.lookup(task)];
-      return (rowKey) => {
-        const rows = [readLeft(rowKey), readRight(rowKey)] as const;
+    needHistory(stream) {
+      for (const side of [left, right]) side.needHistory?.(stream);
+    },
+    lookup(task, stream) {
+      const [readLeft, readRight] = [left.lookup(task, stream), right.lookup(task, stream)];
+      return (rowKey, atMs) => {
+        const rows = [readLeft(rowKey, atMs), readRight(rowKey, atMs)] as const;
+        if (rows.includes(EXPIRED)) return EXPIRED;
         const value = joinRows(joiners, rows[0].value, rows[1].value);
         if (value === null) return ABSENT;
         return { value, timestamp: Math.max(...rows.map((row) => (row.value === null ? -1 : row.timestamp))) };

@@ -12,7 +12,14 @@ import type { TimeReport } from '../task/time-report.ts';
 const PROGRESS_PREFIX = 'to.';
 const POSITION_PREFIX = 'at.';
 const SENT_PREFIX = 'sent.';
-const HISTORY_FIELDS = ['cleanOffset', 'currentAtMs', 'missedDeletionsAtMs', 'accepted'] as const;
+const PLAIN_FIELDS = [
+  'updatedMs',
+  'compactedMs',
+  'cleanOffset',
+  'currentAtMs',
+  'missedDeletionsAtMs',
+  'accepted',
+] as const;
 
 /** The records of a sorted topic that are processed, although they are not below the committed offset. */
 export interface Done {
@@ -33,8 +40,10 @@ export interface OffsetMetadata extends TimeReport, HistoryMark {
    * so they say nothing about the copies of a mirror, or a topic that was created again.
    */
   readonly positions: ReadonlyMap<string, number>;
-  /** Only if its records go to a sorted topic: a place that no further one is before. */
+  /** Only if the order of its records matters: a place that no further one is before. */
   readonly next?: Place | undefined;
+  /** Compaction may have removed records of this partition before this time. */
+  readonly compactedMs?: number | undefined;
   /** For one source of a task: the last place that it has sent to each sorted topic, by the tag of its name. */
   readonly sent?: ReadonlyMap<string, Place>;
   readonly done?: Done | undefined;
@@ -55,7 +64,7 @@ export function encodeMetadata({
   sent = new Map(),
   done,
   dropped,
-  ...history
+  ...plain
 }: OffsetMetadata): string {
   let text = `${STREAMS_OFFSET_PREFIX}${streamTimeMs}`;
   if (timeMs !== undefined) text += ` timeMs=${timeMs}`;
@@ -69,7 +78,7 @@ export function encodeMetadata({
   for (const [tag, place] of sent) text += ` ${SENT_PREFIX}${tag}=${textOf(place)}`;
   if (done !== undefined) text += ` done=${textOf(done.through)}:${done.through.at}:${done.end}`;
   for (const reason of DROP_REASONS) if (dropped.has(reason)) text += ` ${reason}=${dropped.get(reason)}`;
-  for (const name of HISTORY_FIELDS) if (history[name] !== undefined) text += ` ${name}=${history[name]}`;
+  for (const name of PLAIN_FIELDS) if (plain[name] !== undefined) text += ` ${name}=${plain[name]}`;
   return `${text} ${OBEYS_ADDRESSES}`;
 }
 
@@ -108,7 +117,7 @@ export function decodeMetadata(text: string): OffsetMetadata {
     jumpMs: numberOf('jumpMs'),
     ...(count !== undefined && { witnesses: { count, commonMs } }),
     setBackMs: numberOf('setBackMs') ?? 0,
-    ...Object.fromEntries(fields.filter(([name]) => HISTORY_FIELDS.some((each) => each === name))),
+    ...Object.fromEntries(fields.filter(([name]) => PLAIN_FIELDS.some((each) => each === name))),
     progress: byTag(PROGRESS_PREFIX),
     positions: byTag(POSITION_PREFIX),
     ...(pairs.length > 0 && placesIn(text)),

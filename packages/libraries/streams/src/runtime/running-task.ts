@@ -14,7 +14,6 @@ import { DEFAULT_PARTITIONER, partitionIn } from '../task/partitioner.ts';
 import type { DroppedRecord, Output, Task } from '../task/task.ts';
 import { tagOf } from '../task/time-report.ts';
 import type { TopicRef } from '../task/topic-ref.ts';
-import { plausibleMs } from '../time/plausible.ts';
 import type { Subtopology } from '../topology/topology.ts';
 import { badRecordHandler } from './bad-records.ts';
 import type { Context } from './context.ts';
@@ -109,12 +108,10 @@ export class RunningTask {
     const areTables = subtopology.sources.map(({ name }) => context.plan.topology.time.joined.has(name));
     const joinsTable = areTables.includes(true) && areTables.includes(false);
     this.#idleWaitMs = context.settings.idleWaitMs ?? (joinsTable ? JOIN_IDLE_WAIT_MS : 0);
-    const clocks = timeHostOf(context, new Map());
-    const horizonMs = (): number => plausibleMs(clocks);
     this.#queues = subtopology.sources.flatMap((source) =>
       start.sources
         .filter(({ topic }) => topic === context.plan.names.of(source))
-        .map((each) => queueOf(context, parts.consumer, { ...each, source, horizonMs })),
+        .map((each) => queueOf(context, parts.consumer, { ...each, source })),
     );
     for (const queue of this.#queues)
       if (queue.source.needsTombstones) this.#histories.set(queue.topic, new SourceHistory(context, queue));
@@ -127,8 +124,12 @@ export class RunningTask {
       time: timeHostOf(context, reports),
       isCompacted: ({ topic, offset }) =>
         this.#queues.some((each) => each.topic === topic && offset < each.cleanOffset),
-      isNextCompacted: (source) =>
-        this.#queues.some((each) => each.source === source && (each.head?.offset ?? Infinity) < each.cleanOffset),
+      compactedMs: (sources) =>
+        this.#queues.reduce(
+          (ms, each) =>
+            each.compactedMs > ms && !each.isLoadedFirst && sources.includes(each.source) ? each.compactedMs : ms,
+          -1,
+        ),
       wallClockMs: () => context.clock.wallMs(),
       store: (name) =>
         state !== undefined && subtopology.stores.some((each) => each.name === name)

@@ -124,6 +124,7 @@ export class SortedQueue extends SourceQueue {
   follow(mark: OrderMark | undefined): void {
     if (mark !== undefined && mark !== this.#mark && !this.#isRereading) {
       this.#mark = mark;
+      this.compactedMs = Math.max(this.compactedMs, mark.compactedMs);
       this.#freeThrough = mark.bound;
       // A record waits only for the input that was there when it came. So a producer whose clock is ahead is not starved.
       for (const held of this.#held.items)
@@ -206,6 +207,7 @@ export class SortedQueue extends SourceQueue {
     };
     super.shift();
     this.#floorMs = stamp?.floorMs ?? -1;
+    this.compactedMs = Math.max(this.compactedMs, stamp?.compactedMs ?? -1);
     const isUnsorted = stamp === undefined || compareTurns(held, this.#through) <= 0;
     if (isUnsorted && message.offset < this.#readEnd) return true;
     this.#earliest.timestamp = Math.min(this.#earliest.timestamp, message.timestamp);

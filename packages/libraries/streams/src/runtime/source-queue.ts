@@ -1,9 +1,9 @@
 import { Fifo, present } from '@moldau/base';
 import type { Message, PartitionName } from '@moldau/client';
 import type { Place } from '../task/place.ts';
-import { GRACE_MS_DEFAULT } from '../task/progress.ts';
 import type { DropReason, Task } from '../task/task.ts';
 import type { TopicRef } from '../task/topic-ref.ts';
+import { PartitionOrder, type SourceOrder } from '../task/partition-order.ts';
 import { decodeMetadata } from './offset-metadata.ts';
 import { bytesOf, type Cursor } from './read-logs.ts';
 
@@ -13,13 +13,9 @@ import { bytesOf, type Cursor } from './read-logs.ts';
  */
 export const FETCH_WAIT_MS_MAX = 30_000;
 
-/** A record has a wrong clock if those after it that are far behind it lead by so many. One alone may be late itself. */
-const MAJORITY_COUNT = 3;
-/** Records after a jump in time that are asked. A device that was offline sends many of its own in a row. */
-const LOOK_AHEAD_COUNT = 1_000;
 /** Decoded records that a source may hold. Further ones wait in the consumer, whose own limit then stops the fetches. */
 const QUEUE_BYTES_MAX = 256 * 1024;
-/** The same while it waits for the records after a jump. Fewer of them are asked if they are large. */
+/** The same while it waits for the records that vote on a place. Fewer of them are asked if they are large. */
 const LOOK_AHEAD_BYTES_MAX = 8 * 1024 * 1024;
 
 /** Where a queue begins. */
@@ -27,10 +23,8 @@ export interface QueueStart extends Cursor {
   readonly source: TopicRef;
   readonly metadata: string;
   readonly lane: number;
-  /** Whether its records go before those of other sources that are up to the default grace older. */
-  readonly isAhead?: boolean;
-  /** Returns the time after which timestamps are not trusted. */
-  readonly horizonMs: () => number;
+  readonly order: SourceOrder;
+  readonly wallMs: () => number;
 }
 
 /** The records of one partition that were fetched and not processed. */
@@ -45,6 +39,10 @@ export class SourceQueue implements PartitionName {
   isPaused = false;
   /** Compaction has left only the last record of each key below it. Only Moldau's brokers tell it, and only for tables. */
   cleanOffset = 0n;
+  /** Compaction may have removed records before this time, also before a repartition topic; or -1. */
+  compactedMs: number;
+  /** Whether its compacted records go before all other sources. Only at their end is it known who had no row. */
+  readonly isLoadedFirst: boolean;
   /** Event time of the first record, once it is known. */
   headTimeMs: number | undefined;
   /** The metadata of its last commit. */
@@ -59,11 +57,7 @@ export class SourceQueue implements PartitionName {
     readonly knownMs: number;
   }>();
   readonly #endAtStart: bigint;
-  readonly #horizonMs: () => number;
-  readonly #aheadMs: number;
-  #trustedMs = -1;
-  /** The largest trusted time up to its first record. */
-  #largestMs: number;
+  readonly #order: PartitionOrder;
   #headPlace: Place | undefined;
   /** Whether the place of its first record depends on records that are on their way. It counts as empty until then. */
   #isUndecided = false;
@@ -75,14 +69,15 @@ export class SourceQueue implements PartitionName {
   /** Time since which the broker has had records for it, while none arrived. */
   #behindSinceMs: number | undefined;
 
-  constructor({ source, topic, partition, offset, end, metadata, lane, isAhead, horizonMs }: QueueStart) {
-    const { dropped, next, timeMs = 0 } = decodeMetadata(metadata);
+  constructor({ source, topic, partition, offset, end, metadata, lane, order, wallMs }: QueueStart) {
+    const { dropped, next, timeMs = 0, compactedMs = -1 } = decodeMetadata(metadata);
     this.metadata = metadata;
     this.dropped = new Map(dropped);
     this.lane = lane;
-    this.#horizonMs = horizonMs;
-    this.#aheadMs = isAhead ? GRACE_MS_DEFAULT : 0;
-    this.#largestMs = Math.max(0, next === undefined ? timeMs : next.timeMs + this.#aheadMs);
+    this.compactedMs = compactedMs;
+    this.isLoadedFirst = order.aheadMs > 0;
+    const largestMs = next === undefined ? timeMs : next.timeMs + order.aheadMs;
+    this.#order = new PartitionOrder(order, Math.max(0, largestMs), wallMs);
     this.#endAtStart = end;
     this.#end = end;
     this.source = source;
@@ -105,9 +100,8 @@ export class SourceQueue implements PartitionName {
     return false;
   }
 
-  /** Whether its head goes before all other sources. Only at the end of the compacted rows is it known who had none. */
   get isLoading(): boolean {
-    return this.#aheadMs > 0 && (this.#first?.offset ?? this.cleanOffset) < this.cleanOffset;
+    return this.isLoadedFirst && (this.#first?.offset ?? this.cleanOffset) < this.cleanOffset;
   }
 
   /** A place that none of its further records is before. */
@@ -119,40 +113,30 @@ export class SourceQueue implements PartitionName {
   placeHead(task: Pick<Task, 'timeOf'>): Place | undefined {
     const head = this.#first;
     if (head === undefined || this.#headPlace !== undefined) return this.#headPlace;
-    const timeMs = task.timeOf(this.source, head);
-    if (timeMs > this.#trustedMs) this.#trustedMs = this.#horizonMs();
-    const isOutlier = timeMs > this.#trustedMs || this.#isOutlier(timeMs, task);
-    this.#isUndecided =
-      isOutlier === undefined && this.#behindSinceMs !== undefined && this.bytes < LOOK_AHEAD_BYTES_MAX;
+    const isFetching = this.#behindSinceMs !== undefined && this.bytes < LOOK_AHEAD_BYTES_MAX;
+    this.#isUndecided = !this.#order.advance((index) => this.#timeAt(index, task), { isFetching });
     if (this.#isUndecided) return undefined;
-    if (!isOutlier && timeMs > this.#largestMs) this.#largestMs = timeMs;
-    this.headTimeMs = timeMs;
+    if (head.offset < this.cleanOffset) this.compactedMs = this.#order.largestMs;
+    this.headTimeMs = this.#timeAt(0, task);
     this.#headPlace = this.#placeAt(head.offset);
     return this.#headPlace;
   }
 
-  /** Whether the time of its head must not count, because it would hold up those behind it; undefined if too few are here. */
-  #isOutlier(timeMs: number, task: Pick<Task, 'timeOf'>): boolean | undefined {
-    const behindMs = timeMs - GRACE_MS_DEFAULT;
-    if (behindMs <= this.#largestMs) return false;
-    let [majority, count] = [0, 0];
-    for (let [at, index] = [0, this.#index + 1]; at < this.#batches.length; [at, index] = [at + 1, 0]) {
+  #timeAt(index: number, task: Pick<Task, 'timeOf'>): number | undefined {
+    for (let [at, within] = [0, this.#index + index]; at < this.#batches.length; at++) {
       const { messages, times } = present(this.#batches.at(at), 'a batch');
-      for (; index < messages.length; index++) {
-        if (++count > LOOK_AHEAD_COUNT) return false;
-        const nextMs = times[index] ?? task.timeOf(this.source, present(messages[index], 'a record'));
-        times[index] = nextMs;
-        if (nextMs >= behindMs) majority--;
-        // A source that is read ahead cannot come too early, so one record that would wait is enough.
-        else if (nextMs >= this.#largestMs - GRACE_MS_DEFAULT && (this.#aheadMs > 0 || ++majority === MAJORITY_COUNT))
-          return true;
+      const message = messages[within];
+      if (message !== undefined) {
+        times[within] ??= task.timeOf(this.source, message);
+        return times[within];
       }
+      within -= messages.length;
     }
     return undefined;
   }
 
   #placeAt(offset: bigint): Place {
-    return { timeMs: Math.max(0, this.#largestMs - this.#aheadMs), lane: this.lane, offset: Number(offset) };
+    return { timeMs: this.#order.timeMs, lane: this.lane, offset: Number(offset) };
   }
 
   get #first(): Message | undefined {

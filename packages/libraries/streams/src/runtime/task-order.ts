@@ -1,9 +1,14 @@
+/**
+ * A task takes the record with the earliest place among the heads of its sources, as Kafka Streams takes the one with the
+ * earliest timestamp. That record waits while an empty source may still get an earlier one: until a fetch is answered,
+ * for `idleWaitMs`, or until the feeders of a repartition topic are past it. What the task sends there has the same place.
+ */
 import type { Consumer, Message } from '@moldau/client';
 import { BEFORE_ALL, comparePlaces, laneOf, type Place, stampHeader } from '../task/place.ts';
 import type { Output, Task } from '../task/task.ts';
 import { tagOf } from '../task/time-report.ts';
 import type { TopicRef } from '../task/topic-ref.ts';
-import { leadsToAny } from '../topology/time-plan.ts';
+import type { TimePlan } from '../topology/time-plan.ts';
 import type { Subtopology } from '../topology/topology.ts';
 import type { Context } from './context.ts';
 import { decodeMetadata, type OffsetMetadata } from './offset-metadata.ts';
@@ -16,29 +21,27 @@ const RAISED_OFFSET = 2 ** 48 - 1;
 
 /** Returns the queue for a source of a task. */
 export function queueOf(
-  { plan }: Context,
+  { plan, clock }: Context,
   consumer: Consumer,
-  start: Omit<QueueStart, 'lane' | 'isAhead'>,
+  start: Omit<QueueStart, 'lane' | 'order' | 'wallMs'>,
 ): SourceQueue {
   const { source, topic, partition } = start;
-  const { sorted, ranks, ahead } = plan.topology.time;
+  const { sorted, ranks, orderOf } = plan.topology.time;
   const lane = laneOf({ rank: ranks.indexOf(source.name), partition });
-  if (!sorted.has(source.name)) return new SourceQueue({ ...start, lane, isAhead: ahead.has(source.name) });
-  return new SortedQueue({ ...start, lane }, { seek: (offset) => consumer.seek(topic, partition, offset) });
+  const whole = { ...start, lane, order: orderOf(source.name), wallMs: () => clock.wallMs() };
+  if (!sorted.has(source.name)) return new SourceQueue(whole);
+  return new SortedQueue(whole, { seek: (offset) => consumer.seek(topic, partition, offset) });
 }
 
 /** Whether an empty source is awaited for another reason than its feeders. */
 type IsAwaited = (empty: SourceQueue, first: SourceQueue) => boolean;
 
-/** Lets a running task take its records by their places, and pass these places on to the sorted topics that it writes. */
 export class TaskOrder {
-  readonly #context: Context;
+  readonly #plan: TimePlan;
   readonly #watch: TimeWatch;
   readonly #task: Task;
   readonly #queues: readonly SourceQueue[];
   readonly #sorted: readonly SortedQueue[];
-  /** The sources whose records go to a sorted topic. */
-  readonly #feeding: ReadonlySet<string>;
   /**
    * The last place that it has sent to each sorted topic. Places never go back there, also if records came too late to
    * be sorted, because the updates of a table must keep their order.
@@ -53,15 +56,14 @@ export class TaskOrder {
     watch: TimeWatch,
     { subtopology, task, queues }: { subtopology: Subtopology; task: Task; queues: readonly SourceQueue[] },
   ) {
-    const { sorted } = context.plan.topology.time;
+    this.#plan = context.plan.topology.time;
+    const { sorted } = this.#plan;
     const sinks = subtopology.sinks.filter(({ name, isInternal }) => isInternal && sorted.has(name));
     const { sent } = decodeMetadata(queues[0]?.metadata ?? '');
-    this.#context = context;
     this.#watch = watch;
     this.#task = task;
     this.#queues = queues.toSorted((left, right) => left.lane - right.lane);
     this.#sorted = queues.filter((queue) => queue instanceof SortedQueue);
-    this.#feeding = new Set(sinks.flatMap(({ name }) => sorted.get(name)?.feeders ?? []));
     for (const { name } of sinks) this.#sent.set(name, sent?.get(tagOf(name)) ?? BEFORE_ALL);
   }
 
@@ -80,9 +82,12 @@ export class TaskOrder {
   next(isAwaited: IsAwaited): SourceQueue | undefined {
     if (!this.isMerging) return this.#queues[0];
     const first = this.#firstOf(this.#queues);
-    if (first !== undefined) return this.#takeOrPass(first, this.#queues, first.nextPlace.timeMs, isAwaited);
-    if (this.#queues.some(({ isHolding }) => isHolding)) this.#watch.hurry();
-    return undefined;
+    if (first === undefined && this.#sorted.some(({ isHolding }) => isHolding)) this.#watch.hurry();
+    const next = first && this.#mustWait(first, isAwaited) ? this.#passing(first, isAwaited) : first;
+    if (next === undefined) return undefined;
+    this.#place = next.nextPlace;
+    this.#source = next.source.name;
+    return next;
   }
 
   /** Returns the place of the record that `next` has chosen. Of one that was raised, only its timestamp tells. */
@@ -96,20 +101,21 @@ export class TaskOrder {
   stamp({ name }: TopicRef, output: Output): Output {
     const last = this.#sent.get(name);
     if (last === undefined) return output;
-    const { sorted } = this.#context.plan.topology.time;
-    const { feeders = [] } = sorted.get(name) ?? {};
+    let place = this.#place;
     // A left table is ahead of its requests, and must not delay the responses to them.
-    const isAhead = leadsToAny(sorted, this.#source, feeders);
-    const place = isAhead || comparePlaces(this.#place, last) >= 0 ? this.#place : { ...last, offset: RAISED_OFFSET };
-    if (!isAhead) this.#sent.set(name, place);
-    return { ...output, headers: [...output.headers, stampHeader(place, this.#watch.order.floorMsOf(name))] };
+    if (!this.#plan.sorted.get(name)?.forerunners.has(this.#source)) {
+      if (comparePlaces(place, last) < 0) place = { ...last, offset: RAISED_OFFSET };
+      this.#sent.set(name, place);
+    }
+    return { ...output, headers: [...output.headers, stampHeader(place, this.#watch.order.outlookOf(name))] };
   }
 
   /** Returns what to commit with the offset of a source. */
-  report(queue: SourceQueue, { isFirst }: { isFirst: boolean }): Pick<OffsetMetadata, 'next' | 'sent' | 'done'> {
+  report(queue: SourceQueue, { isFirst }: { isFirst: boolean }): Partial<OffsetMetadata> {
     const sent = isFirst ? [...this.#sent].filter(([, place]) => place.timeMs >= 0) : [];
     return {
-      next: this.#feeding.has(queue.source.name) ? queue.nextPlace : undefined,
+      next: this.isMerging ? queue.nextPlace : undefined,
+      compactedMs: queue.compactedMs < 0 ? undefined : queue.compactedMs,
       sent: new Map(sent.map(([name, place]) => [tagOf(name), place])),
       done: queue instanceof SortedQueue ? queue.done : undefined,
     };
@@ -128,45 +134,35 @@ export class TaskOrder {
     return first;
   }
 
-  /**
-   * Takes a source, or else another one that feeds the topic for which it waits.
-   *
-   * @param fromMs the least time of all heads
-   */
-  #takeOrPass(
-    queue: SourceQueue,
-    among: readonly SourceQueue[],
-    fromMs: number,
-    isAwaited: IsAwaited,
-  ): SourceQueue | undefined {
-    let awaited: string[] | undefined;
-    for (const other of queue.isLoading ? [] : this.#queues) {
-      if (other.head !== undefined) continue;
-      if (other instanceof SortedQueue && this.#mayPrecede(other, queue))
-        awaited = [...(awaited ?? []), other.source.name];
-      if (isAwaited(other, queue)) awaited ??= [];
-    }
-    if (awaited === undefined) {
-      this.#place = queue.nextPlace;
-      this.#source = queue.source.name;
-      return queue;
-    }
-    if (awaited.length === 0) return undefined;
-    this.#watch.hurry();
-    const { sorted, passing } = this.#context.plan.topology.time;
-    const causes = among.filter((other) => other !== queue && leadsToAny(sorted, other.source.name, awaited));
-    const feeding = this.#firstOf(causes);
-    if (feeding === undefined) return undefined;
-    const mayPass = feeding.nextPlace.timeMs - fromMs <= (passing.get(feeding.source.name) ?? 0);
-    return mayPass ? this.#takeOrPass(feeding, causes, fromMs, isAwaited) : undefined;
+  /** Whether an empty source may still get a record that goes before the head of this one. */
+  #mustWait(queue: SourceQueue, isAwaited: IsAwaited): boolean {
+    if (queue.isLoading) return false;
+    let mustWait = this.#sorted.some((topic) => this.#waitsFor(queue, topic));
+    if (mustWait) this.#watch.hurry();
+    for (const other of this.#queues) if (other.head === undefined && isAwaited(other, queue)) mustWait = true;
+    return mustWait;
   }
 
-  #mayPrecede(queue: SortedQueue, { source: { name }, nextPlace: place, headKnownMs }: SourceQueue): boolean {
-    const { sorted, joined } = this.#context.plan.topology.time;
-    const { isAwaited = false, causes } = sorted.get(queue.source.name) ?? {};
-    if (!isAwaited || causes?.has(name)) return false;
-    // Records of tables that stem from the same input must not wait for one another.
-    const yieldsTies = causes !== undefined && joined.has(name);
-    return queue.mayPrecede(yieldsTies ? { ...place, offset: place.offset - 1 } : place, headKnownMs);
+  #waitsFor(queue: SourceQueue, topic: SortedQueue): boolean {
+    const waiter = this.#plan.sorted.get(topic.source.name)?.waiters.get(queue.source.name);
+    if (waiter === undefined || topic.head !== undefined) return false;
+    const place = queue.nextPlace;
+    return topic.mayPrecede(waiter.waitsForTies ? place : { ...place, offset: place.offset - 1 }, queue.headKnownMs);
+  }
+
+  /** Returns a source that may go while the first one waits, because it feeds the topic for which that waits. */
+  #passing(first: SourceQueue, isAwaited: IsAwaited): SourceQueue | undefined {
+    const { sorted, passing } = this.#plan;
+    for (let [waiting, among] = [first, this.#queues]; ; ) {
+      const topics = this.#sorted.filter((topic) => this.#waitsFor(waiting, topic));
+      const feeds = (it: SourceQueue) =>
+        topics.some(({ source }) => sorted.get(source.name)?.causes?.has(it.source.name));
+      among = among.filter((other) => other !== waiting && feeds(other));
+      const next = this.#firstOf(among);
+      if (next === undefined) return undefined;
+      if (next.nextPlace.timeMs - first.nextPlace.timeMs > (passing.get(next.source.name) ?? 0)) return undefined;
+      if (!this.#mustWait(next, isAwaited)) return next;
+      waiting = next;
+    }
   }
 }

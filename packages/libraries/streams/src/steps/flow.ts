@@ -33,11 +33,11 @@ export interface Placement {
 /** The updates of a table. A null value deletes its key. */
 export interface TableFlow<K, V> extends Flow<K, V | null> {
   /**
-   * Returns a function that reads the current value of a key. Its result is valid until the table changes. After
-   * `needHistory` it also reads the value as of a time, or returns {@link EXPIRED}.
+   * Returns a function that reads the current value of a key. Its result is valid until the table changes. For a
+   * stream that has called `needHistory` it reads the value as of a time, or returns {@link EXPIRED}.
    */
-  lookup(task: TaskContext): (key: K, atMs?: number) => Stamped<V | null>;
-  /** Asks for the rows that the records of a stream may still meet. A computed table has only its current ones. */
+  lookup(task: TaskContext, stream?: JoiningStream): (key: K, atMs?: number) => Stamped<V | null>;
+  /** Asks for the rows that the records of a stream may still meet. */
   readonly needHistory?: (stream: JoiningStream) => void;
   /** Asks for the replaced value with each update. Without that it may be missing, because it can cost a copy. */
   needOld(): void;
@@ -48,6 +48,8 @@ export interface TableFlow<K, V> extends Flow<K, V | null> {
 /** A stream that joins a table. */
 export interface JoiningStream {
   readonly time: FlowTime;
+  /** Whether it reads by the times of rows. A computed row has none, so the places of its updates stand in. */
+  readonly readsHistory: boolean;
   /** Must be called after the topology is built. */
   graceMs(): number;
 }

@@ -1,28 +1,15 @@
-import { bytesEqual, present } from '@moldau/base';
+import { present } from '@moldau/base';
 import type { Codec } from '@moldau/client';
-import { JoinedKeys } from '../stores/joined-keys.ts';
-import {
-  copyOf,
-  identityOf,
-  NUMBER_BYTES,
-  narrowCodec,
-  numberAt,
-  pack,
-  type Stamped,
-  unstamp,
-} from '../stores/layout.ts';
+import { copyOf, identityOf, NUMBER_BYTES, narrowCodec, numberAt, pack, unstamp } from '../stores/layout.ts';
 import { type CacheEntry, ObjectCache } from '../stores/object-cache.ts';
 import { keyValueSpec } from '../stores/readers.ts';
 import { StoreAccess } from '../stores/store-access.ts';
-import { HISTORY_LAYOUT, TableHistory } from '../stores/table-history.ts';
+import { HISTORY_LAYOUT } from '../stores/table-history.ts';
 import { decoderOf, encoderOf } from '../task/failure.ts';
-import { GRACE_MS_DEFAULT, SKEW_MS_MAX } from '../task/progress.ts';
 import { perTask, type TaskContext } from '../task/task-context.ts';
-import type { TopicRef } from '../task/topic-ref.ts';
-import { plausibleMs } from '../time/plausible.ts';
-import { type FlowTime, heldTime } from '../topology/flow-time.ts';
+import { heldTime } from '../topology/flow-time.ts';
 import type { Graph } from '../topology/graph.ts';
-import { hasOwnTimes } from '../topology/lineage.ts';
+import { hasOwnKeys } from '../topology/lineage.ts';
 import { type Encoder, hasKeySchema, type Source } from '../topology/topic.ts';
 import type { StoreSpec } from '../topology/topology.ts';
 import {
@@ -35,7 +22,9 @@ import {
   requireCodec,
   type TableFlow,
 } from './flow.ts';
+import { historyOf, PastRows } from './past-rows.ts';
 import { placedLike } from './placement.ts';
+import { withRecentRows } from './recent-rows.ts';
 import { keepKeyed, readTopic } from './topics.ts';
 
 /** Memory of a held update without its value, roughly. */
@@ -66,8 +55,9 @@ export function storedTable<K, In, V>(
   const { partitionKey = (bytes) => bytes }: Encoder<K> = codecs.key;
   const stores: StoreSpec[] = [{ ...keyValueSpec(store, codecs, { layout }), ...placedLike(flow, partitionKey) }];
   const streams: JoiningStream[] = [];
+  const keepsKeys = hasOwnKeys(flow.graph.steps, flow.outlet.step);
   const pastOf = perTask((task) =>
-    streams.length > 0 ? pastRows(task, { store, ...codecs, streams, time: flow.time }) : undefined,
+    streams.length > 0 ? new PastRows(task, { store, ...codecs, streams, time: flow.time, keepsKeys }) : undefined,
   );
   const table = extend<K, In, K, V | null>(flow, { kind, stores }, (next, task) => {
     const [cache, past] = [cacheOf(task), pastOf(task)];
@@ -82,7 +72,7 @@ export function storedTable<K, In, V>(
       update(row, set, key, input, timestamp);
     };
   });
-  return {
+  const stored: TableFlow<K, V> = {
     ...table,
     ...codecs,
     anchor: store,
@@ -92,7 +82,7 @@ export function storedTable<K, In, V>(
         past === undefined || atMs === undefined ? cache.entry(key) : past.at(key, cache.entry(key), atMs);
     },
     needHistory(stream) {
-      if (!hasOwnTimes(flow.graph.steps, table.outlet.step) || streams.push(stream) > 1) return;
+      if (streams.push(stream) > 1) return;
       flow.graph.claim('store', historyOf(store), NAME_THE_STORE);
       stores.push({ name: historyOf(store), layout: HISTORY_LAYOUT, isOrdered: true });
     },
@@ -100,76 +90,7 @@ export function storedTable<K, In, V>(
       isOldNeeded = true;
     },
   };
-}
-
-function historyOf(store: string): string {
-  return `${store}-history`;
-}
-
-/** Gives the rows of a table a past. */
-function pastRows<K, V>(
-  task: TaskContext,
-  {
-    store,
-    key: keys,
-    value,
-    streams,
-    time,
-  }: { store: string; key: Codec<K>; value: Codec<V>; streams: readonly JoiningStream[]; time: FlowTime },
-) {
-  const [encode, decode] = [encoderOf(store, value), decoderOf(store, value, 'state')];
-  const streamsMs = (): number => Math.min(...streams.map((stream) => stream.time.of(task)));
-  const tableMs = (): number => Math.max(...time.sources.map(({ name }) => task.sourceTimes.get(name)?.timeMs ?? -1));
-  const graceMs = Math.max(...streams.map((stream) => stream.graceMs()));
-  const history = new TableHistory(task, historyOf(store), { streamsMs, tableMs, graceMs });
-  const encodeKey = encoderOf(store, keys);
-  const [joined, unmatched] = [new JoinedKeys(task, encodeKey), new JoinedKeys(task, encodeKey)];
-  /** The time of the first compacted record that this task has read. Compaction has left no later row of such a key. */
-  let compactedFromMs = Number.POSITIVE_INFINITY;
-  const isMissed = (key: K, timestamp: number, { isNew }: { isNew: boolean }): boolean => {
-    // A record that is far ahead of its stream and of the table has a wrong clock, and must cost only itself.
-    const trustedMs = Math.max(timestamp, streamsMs(), task.joined.timeMs) + GRACE_MS_DEFAULT;
-    const joinedMs = joined.latestMs(key, trustedMs);
-    if (timestamp < joinedMs) return true;
-    // An update that is no older than a record counts only if it is before that in the order of the input.
-    if (!task.isOvertaken) return false;
-    const isWithinSkew = (atMs: number): boolean => atMs >= 0 && timestamp <= atMs + SKEW_MS_MAX;
-    return timestamp === joinedMs || (isNew && isWithinSkew(unmatched.latestMs(key, trustedMs)));
-  };
-  return {
-    at(key: K, row: CacheEntry<V>, atMs: number): Stamped<V | null> {
-      const isFinal = row.value !== null && row.timestamp >= compactedFromMs;
-      if (!isFinal && isBeforeCompacted(task, time.sources)) return EXPIRED;
-      const isCurrent = row.value !== null && (row.timestamp <= atMs || row.timestamp > plausibleMs(task.host.time));
-      const found = isCurrent ? undefined : history.at(row.storeKey, atMs, row.value !== null);
-      if (found === 'unknown') return EXPIRED;
-      joined.note(key, atMs);
-      if (isCurrent) return row;
-      const next = found === undefined ? row : unstamp(found, decode);
-      if (next.value !== null && next.timestamp <= atMs + SKEW_MS_MAX) return next;
-      unmatched.note(key, atMs);
-      return ABSENT;
-    },
-    /** Must be called before the row changes. */
-    note(key: K, row: CacheEntry<V>, next: V | null, timestamp: number): void {
-      const old =
-        row.value === null ? undefined : { bytes: row.encoded ?? encode(row.value), timestamp: row.timestamp };
-      history.note(row.storeKey, old, timestamp);
-      if (task.input !== undefined && task.host.isCompacted?.(task.input)) {
-        compactedFromMs = Math.min(compactedFromMs, timestamp);
-        history.noteCompacted(row.storeKey, timestamp, { isDeleted: next === null });
-      }
-      if (!isMissed(key, timestamp, { isNew: old === undefined })) return;
-      // A record has missed this update. The table takes it all the same, or later records would miss it too.
-      if (next === null || old === undefined ? next !== row.value : !bytesEqual(old.bytes, encode(next)))
-        task.drop(store, 'late');
-    },
-  };
-}
-
-/** Whether compaction may have removed rows that a table would have by now. Never for one that is read ahead. */
-export function isBeforeCompacted({ host: { isNextCompacted } }: TaskContext, sources: readonly TopicRef[]): boolean {
-  return isNextCompacted !== undefined && sources.some(isNextCompacted);
+  return withRecentRows(stored, codecs);
 }
 
 /** Keeps the last value of each key. */
@@ -203,8 +124,8 @@ export function tableView<K, V, R>(
     closeDelayMs: table.closeDelayMs,
     needOld,
     needHistory: (stream) => table.needHistory?.(stream),
-    lookup(task) {
-      const read = table.lookup(task);
+    lookup(task, stream) {
+      const read = table.lookup(task, stream);
       return (key, atMs) => {
         const row = read(key, atMs);
         if (row === EXPIRED) return EXPIRED;

@@ -1,25 +1,28 @@
-// Value of the header: time, lane and offset of the place, then the floor + 1. Each has 6 bytes, big-endian.
+// Value of the header: time, lane and offset of the place, then `floorMs` + 1 and `compactedMs` + 1. Each has 6 bytes, big-endian.
 import type { RecordHeader } from '@moldau/client';
 
 const ORDER_HEADER = '__streams.order';
 const FIELD_BYTES = 6;
+const STAMP_BYTES = 5 * FIELD_BYTES;
 const FIELD_MAX = 2 ** (8 * FIELD_BYTES) - 1;
 /** More than a topic can have. */
 const PARTITIONS_PER_RANK = 2 ** 24;
 
 /** Where a record stands in the order of all input. What a task makes of a record keeps its place. */
 export interface Place {
-  /** The largest time of the records in its source partition, up to it; less the grace if that is read ahead. */
+  /** The time that its source partition has reached with it; see `PartitionOrder`. */
   readonly timeMs: number;
   /** Names that partition, and decides between equal times. */
   readonly lane: number;
   readonly offset: number;
 }
 
-/** What a feeder tells the reader of a repartition topic with a record. */
-export interface Stamp extends Place {
+/** What a feeder knows of all feeders of a topic, and tells its reader with each record. */
+export interface Outlook {
   /** The records after it in the log have no earlier place than this time, unless their producers were behind; or -1. */
   readonly floorMs: number;
+  /** Compaction may have removed input of the feeders before this time; or -1. */
+  readonly compactedMs: number;
 }
 
 export const BEFORE_ALL: Place = { timeMs: -1, lane: 0, offset: 0 };
@@ -40,20 +43,22 @@ export function later(left: Place, right: Place): Place {
   return comparePlaces(left, right) >= 0 ? left : right;
 }
 
-export function stampHeader({ timeMs, lane, offset }: Place, floorMs: number): RecordHeader {
-  const value = new Uint8Array(4 * FIELD_BYTES);
+export function stampHeader({ timeMs, lane, offset }: Place, { floorMs, compactedMs }: Outlook): RecordHeader {
+  const value = new Uint8Array(STAMP_BYTES);
   write(value, 0, timeMs);
   write(value, 1, lane);
   write(value, 2, offset);
   write(value, 3, floorMs + 1);
+  write(value, 4, compactedMs + 1);
   return { name: ORDER_HEADER, value };
 }
 
 /** Reads the last header. A record has none if it was sent back as a dead letter, or beside an instance of 0.3.0. */
-export function stampIn(headers: readonly RecordHeader[]): Stamp | undefined {
+export function stampIn(headers: readonly RecordHeader[]): (Place & Outlook) | undefined {
   const { name, value } = headers.at(-1) ?? {};
-  if (name !== ORDER_HEADER || value?.length !== 4 * FIELD_BYTES) return undefined;
-  return { timeMs: read(value, 0), lane: read(value, 1), offset: read(value, 2), floorMs: read(value, 3) - 1 };
+  if (name !== ORDER_HEADER || value?.length !== STAMP_BYTES) return undefined;
+  const [floorMs, compactedMs] = [read(value, 3) - 1, read(value, 4) - 1];
+  return { timeMs: read(value, 0), lane: read(value, 1), offset: read(value, 2), floorMs, compactedMs };
 }
 
 function write(bytes: Uint8Array, field: number, given: number): void {

@@ -39,10 +39,12 @@ export class TaskContext {
   largestMs = -1;
   /** The progress of the current record's feeder when it sent the record, if that was later; otherwise -1. */
   feederTimeMs = -1;
-  /** Of the record that it processes. Missing in the test driver, and if the task merges nothing. */
+  /** Of the record that it processes. Missing if the task merges nothing. */
   place: Place | undefined;
   /** The latest place of a record that has met a table. */
   joined: Place = BEFORE_ALL;
+  /** The latest time of an update of a computed table that a stream joins. */
+  updatedMs = -1;
   input: Message | undefined;
   /** Headers of the record that is passing through the steps. */
   headers: readonly RecordHeader[] = NO_HEADERS;
@@ -61,8 +63,9 @@ export class TaskContext {
     this.host = host;
     this.followed = followed;
     this.farAhead = farAhead;
-    for (const [source, { streamTimeMs, timeMs = -1, jumpMs, witnesses, joined }] of host.time.reports) {
+    for (const [source, { streamTimeMs, timeMs = -1, jumpMs, witnesses, joined, updatedMs }] of host.time.reports) {
       this.joined = later(this.joined, joined ?? BEFORE_ALL);
+      this.updatedMs = Math.max(this.updatedMs, updatedMs ?? -1);
       this.streamTimeMs = Math.max(this.streamTimeMs, streamTimeMs);
       // Only a followed source has a time of its own in the commit.
       const startMs = followed.has(source) || host.time.reports.size > 1 ? timeMs : streamTimeMs;

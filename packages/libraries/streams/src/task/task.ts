@@ -63,8 +63,8 @@ export interface TaskHost {
   readonly isLoading?: () => boolean;
   /** Whether compaction may have removed older records of the key of this input. */
   readonly isCompacted?: (input: Message) => boolean;
-  /** Whether that holds for the next record of a source. It may have replaced a row that is gone. */
-  readonly isNextCompacted?: (source: TopicRef) => boolean;
+  /** Returns the time before which compaction may have removed input of these sources, unless it is read first; or -1. */
+  readonly compactedMs?: (sources: readonly TopicRef[]) => number;
   wallClockMs(): number;
   /** Returns a store of this subtopology, or a global store. */
   store(name: string): ByteStore;

@@ -6,8 +6,10 @@ import { planQuery } from '../queries/query-plan.ts';
 import type { EntryOf, Queryable, QueryKey } from '../queries/queryable.ts';
 import { StoreQueries } from '../queries/store-queries.ts';
 import { partitionIn } from '../task/partitioner.ts';
+import { BEFORE_ALL } from '../task/place.ts';
 import type { BadRecord, DropReason, Output, StateEntry, StateQuery, Task, TaskHost } from '../task/task.ts';
 import type { TopicRef } from '../task/topic-ref.ts';
+import { PartitionOrder } from '../task/partition-order.ts';
 import { type Duration, durationMs } from '../topology/duration.ts';
 import { partitionCounts } from '../topology/partition-counts.ts';
 import { refOf, type SinkTopic, type SourceTopic } from '../topology/topic.ts';
@@ -24,7 +26,7 @@ const PARTITIONS_DEFAULT = 3;
 export interface TestDriverOptions {
   /** Partitions of each topic that declares none. Default 3. Give the number that the topics have in the cluster. */
   readonly partitions?: number | undefined;
-  /** Start of the wall clock, as Unix time in ms. Default 0. */
+  /** Start of the wall clock, as Unix time in ms. Default 0. If it is given, later times count as future in the order. */
   readonly wallClockMs?: number | undefined;
   /** As in an application: see `RunOptions`. */
   readonly quietAfterMs?: number | undefined;
@@ -68,8 +70,11 @@ export class TestDriver implements Disposable {
   readonly #offsets = new Map<string, bigint>();
   /** By topic: the number of records without a key that the driver has placed. */
   readonly #keylessCounts = new Map<string, number>();
+  readonly #orders = new Map<string, PartitionOrder>();
   readonly #time: DriverTime;
   #queue: { readonly topic: TopicRef; readonly message: Message }[] = [];
+  /** Of the last record that a test has sent. All that follows from it has the same. */
+  #place = BEFORE_ALL;
   #wallClockMs: number;
 
   constructor(topology: Topology, options: TestDriverOptions = {}) {
@@ -93,7 +98,7 @@ export class TestDriver implements Disposable {
     this.#settle({ commits: false });
   }
 
-  /** Processes records one after the other, each with all that follows from it. Then it commits. */
+  /** Processes records as a backlog, whose partitions are merged by time. Each brings all that follows. Then it commits. */
   pipe<K, V>(
     topic: SinkTopic<K, V>,
     records: TestInput<NoInfer<K>, NoInfer<V>> | readonly TestInput<NoInfer<K>, NoInfer<V>>[],
@@ -101,9 +106,9 @@ export class TestDriver implements Disposable {
     const ref = refOf(topic);
     const [source] = this.#running.flatMap(({ subtopology }) => sourceOf(subtopology, ref) ?? []);
     if (source === undefined) throw new TopologyError(`the topology does not read topic ${topic.name}`);
-    for (const { key, value, timestamp = this.#wallClockMs, headers: given, partition } of 'value' in records
-      ? [records]
-      : records) {
+    const all = 'value' in records ? [records] : records;
+    const inputs = all.map((record) => {
+      const { key, value, timestamp = this.#wallClockMs, headers: given } = record;
       const headers = checkedHeaders(given);
       if (typeof headers === 'string') throw new TypeError(headers);
       if (!isValidTimestamp(timestamp))
@@ -111,7 +116,21 @@ export class TestDriver implements Disposable {
       const keyBytes = key === null || key === undefined ? null : encodeChecked(topic.key, key);
       const valueBytes = value === null || value === undefined ? null : encodeChecked(topic.value, value);
       const partitionKey = keyBytes === null ? undefined : topic.key.partitionKey?.(keyBytes);
-      this.#append(source, { key: keyBytes, value: valueBytes, timestamp, headers, partitionKey }, partition);
+      const output = { key: keyBytes, value: valueBytes, timestamp, headers };
+      return {
+        ...output,
+        topic: source.name,
+        partition: this.#partitionOf(source, { ...output, partitionKey }, record.partition),
+        offset: 0n,
+      };
+    });
+    // An update without a time comes after the records before it, also if its table is read ahead.
+    const aheadMs = all.some(({ timestamp }) => timestamp === undefined)
+      ? 0
+      : this.#topology.time.orderOf(source.name).aheadMs;
+    for (const { message, timeMs } of this.#merged(source, inputs)) {
+      this.#place = { timeMs: Math.max(0, timeMs - aheadMs), lane: 0, offset: this.#place.offset + 1 };
+      this.#append(source, message, message.partition);
       this.#settle({ commits: false });
     }
     this.#settle({ commits: true });
@@ -192,7 +211,7 @@ export class TestDriver implements Disposable {
       wallClockMs: () => this.#wallClockMs,
       store: (name) => this.#stores.partOf(name, partition),
       send: (topic, output) => {
-        const message = this.#append(topic, output);
+        const message = this.#append(topic, output, this.#partitionOf(topic, output));
         if (!topic.isInternal) getOrCreate(this.#unread, topic.name, () => []).push(message);
       },
       onBadRecord: (bad) => {
@@ -210,16 +229,38 @@ export class TestDriver implements Disposable {
     return this.#counts.get(name) ?? partitions ?? this.#options.partitions ?? PARTITIONS_DEFAULT;
   }
 
-  #append(topic: TopicRef, { key, value, timestamp, headers, partitionKey }: Output, chosen?: number): Message {
+  /** Sorts records by the times of their places. Equal times keep their order, because many tests give none. */
+  #merged(source: TopicRef, messages: readonly Message[]): { message: Message; timeMs: number }[] {
+    const { task } = present(
+      this.#running.find((it) => sourceOf(it.subtopology, source)),
+      'a reader',
+    );
+    const presentMs = (): number => (this.#options.wallClockMs === undefined ? Infinity : this.#wallClockMs);
+    const begin = () => new PartitionOrder(this.#topology.time.orderOf(source.name), 0, presentMs);
+    const all = messages.map((message) => ({ message, timeMs: task.timeOf(source, message) }));
+    for (const [partition, own] of Map.groupBy(all, ({ message }) => message.partition)) {
+      const order = getOrCreate(this.#orders, `${source.name}/${partition}`, begin);
+      for (const [at, each] of own.entries()) {
+        order.advance((index) => own[at + index]?.timeMs, { isFetching: false });
+        each.timeMs = order.largestMs;
+      }
+    }
+    return all.sort((left, right) => left.timeMs - right.timeMs);
+  }
+
+  #partitionOf(topic: TopicRef, { key, partitionKey }: Output, chosen?: number): number {
     const count = this.#countOf(topic);
     const partition =
       chosen ?? (key === null ? this.#nextKeyless(topic) % count : partitionIn(topic, partitionKey ?? key, count));
     if (!(Number.isInteger(partition) && partition >= 0 && partition < count)) {
       throw new TopologyError(`topic ${topic.name} has no partition ${partition}`);
     }
-    const place = `${topic.name}/${partition}`;
-    const offset = this.#offsets.get(place) ?? 0n;
-    this.#offsets.set(place, offset + 1n);
+    return partition;
+  }
+
+  #append(topic: TopicRef, { key, value, timestamp, headers }: Output, partition: number): Message {
+    const offset = this.#offsets.get(`${topic.name}/${partition}`) ?? 0n;
+    this.#offsets.set(`${topic.name}/${partition}`, offset + 1n);
     const message = { topic: topic.name, partition, offset, timestamp, key, value, headers };
     this.#queue.push({ topic, message });
     return message;
@@ -247,7 +288,7 @@ export class TestDriver implements Disposable {
       for (const { topic, message } of updates ?? others) {
         for (const { subtopology, partition, isGlobal, task } of this.#running) {
           const source = isGlobal || partition === message.partition ? sourceOf(subtopology, topic) : undefined;
-          if (source !== undefined) task.process(source, message);
+          if (source !== undefined) task.process(source, message, this.#place);
         }
       }
     }

@@ -3,7 +3,7 @@
  * look: the commits first, and then the ends of the partitions, below which lies all that those commits have sent.
  */
 import { getOrCreate } from '@moldau/base';
-import { BEFORE_ALL, earlier, later, type Place } from '../task/place.ts';
+import { BEFORE_ALL, earlier, later, type Outlook, type Place } from '../task/place.ts';
 import type { SortedTopic } from '../topology/time-plan.ts';
 import type { Sighting } from './time-board.ts';
 
@@ -17,6 +17,7 @@ export interface OrderMark {
   readonly bound: Place;
   /** None follows from input that was there at this time of the instance's clock. */
   readonly clearedAtMs: number;
+  readonly compactedMs: number;
 }
 
 interface Followed {
@@ -24,6 +25,7 @@ interface Followed {
   /** Whether no record is on its way. */
   isDrained: boolean;
   clearedAtMs: number;
+  compactedMs: number;
   /** The ends of the feeders' sources at a time. It stays until they are reached, because present ends run away. */
   goal: { readonly ends: ReadonlyMap<string, bigint>; readonly atMs: number } | undefined;
   readonly marks: Map<number, OrderMark[]>;
@@ -55,11 +57,13 @@ export class OrderBoard {
       ];
       topic.isDrained = bounds.length === 0;
       topic.bound = topic.isDrained ? partitions.map(nextPlaceOf).reduce(later, BEFORE_ALL) : bounds.reduce(earlier);
+      for (const { compactedMs = -1 } of [...partitions.map(({ report }) => report), ...upstream])
+        topic.compactedMs = Math.max(topic.compactedMs, compactedMs);
       clear(topic, partitions, Math.min(nowMs, ...upstream.map(({ clearedAtMs }) => clearedAtMs)));
       for (const { partition, end: offset } of bySource.get(name) ?? []) {
         const marks = getOrCreate(topic.marks, partition, () => []);
         while (marks.length >= MARKS_MAX || (marks.at(-1)?.offset ?? -1n) >= offset) marks.pop();
-        marks.push({ offset, bound: topic.bound, clearedAtMs: topic.clearedAtMs });
+        marks.push({ offset, bound: topic.bound, clearedAtMs: topic.clearedAtMs, compactedMs: topic.compactedMs });
       }
     }
   }
@@ -72,14 +76,22 @@ export class OrderBoard {
     return index < 0 ? undefined : marks[0];
   }
 
-  /** Returns the floor for a record that is sent now. */
-  floorMsOf(name: string): number {
-    return this.#topics.get(name)?.bound.timeMs ?? -1;
+  /** Returns what to tell with a record that is sent now. */
+  outlookOf(name: string): Outlook {
+    const { bound, compactedMs } = this.#topicOf(name);
+    return { floorMs: bound.timeMs, compactedMs };
   }
 
   #topicOf(name: string): Followed {
     return getOrCreate(this.#topics, name, () => {
-      return { bound: BEFORE_ALL, isDrained: false, clearedAtMs: -Infinity, goal: undefined, marks: new Map() };
+      return {
+        bound: BEFORE_ALL,
+        isDrained: false,
+        clearedAtMs: -Infinity,
+        compactedMs: -1,
+        goal: undefined,
+        marks: new Map(),
+      };
     });
   }
 }

@@ -18,7 +18,7 @@ export interface Sighting {
   readonly source: string;
   readonly partition: number;
   readonly committed: bigint | undefined;
-  readonly report: TimeReport & { readonly next?: Place | undefined };
+  readonly report: TimeReport & { readonly next?: Place | undefined; readonly compactedMs?: number | undefined };
   /** The high watermark, read after the commits. Open transactions lie below it. */
   readonly end: bigint;
   /** Whether it may be unable to take records, or its producers may still retry. It is not quiet then. */

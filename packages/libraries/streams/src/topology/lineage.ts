@@ -13,6 +13,11 @@ export function hasOwnTimes(steps: readonly Step[], table: Step): boolean {
   );
 }
 
+/** Whether the records of a step have the keys that they have in their source. */
+export function hasOwnKeys(steps: readonly Step[], last: Step): boolean {
+  return stepsBefore(steps, last).every(({ kind }) => !['selectKey', 'map', 'flatMap', 'process'].includes(kind));
+}
+
 /** Returns a step, and all that lead to it. */
 export function stepsBefore(steps: readonly Step[], last: Step): Step[] {
   const found = new Set([last]);

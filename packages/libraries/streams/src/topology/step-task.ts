@@ -71,6 +71,7 @@ export function createTask(
         jumpMs,
         witnesses,
         joined: task.joined.timeMs < 0 ? undefined : task.joined,
+        updatedMs: task.updatedMs < 0 ? undefined : task.updatedMs,
         setBackMs: Math.max(0, ...task.processors.map(({ setBackMs }) => setBackMs)),
         progress,
       };

@@ -1,4 +1,6 @@
+import { GRACE_MS_DEFAULT, SKEW_MS_MAX } from '../task/progress.ts';
 import type { TopicRef } from '../task/topic-ref.ts';
+import type { SourceOrder } from '../task/partition-order.ts';
 import { TopologyError } from '../topology-error.ts';
 import type { Step } from './graph.ts';
 import { connectedSteps, passingLeadMs, sourcesAhead } from './lineage.ts';
@@ -21,10 +23,12 @@ export interface CarriedTopic {
 export interface SortedTopic {
   /** The sources whose records go to it. */
   readonly feeders: readonly string[];
-  /** Whether the other sources of its reader wait for it. In a cycle, each record would wait for a commit. */
-  readonly isAwaited: boolean;
   /** Only in a cycle that decides which rows a stream meets: all sources that lead to it. They cannot wait for it. */
   readonly causes?: ReadonlySet<string>;
+  /** The sources that run ahead of its feeders, as a left table does of its requests. */
+  readonly forerunners: ReadonlySet<string>;
+  /** The sources that wait for its earlier records. In a cycle, each record would wait for a commit. */
+  readonly waiters: ReadonlyMap<string, { readonly waitsForTies: boolean }>;
 }
 
 /** Where a topology needs event time. Topics have their names in the topology. */
@@ -40,8 +44,7 @@ export interface TimePlan {
   readonly ranks: readonly string[];
   /** The sources of the tables that a stream joins. */
   readonly joined: ReadonlySet<string>;
-  /** Those of them that are read ahead of the other sources by the default grace. */
-  readonly ahead: ReadonlySet<string>;
+  readonly orderOf: (source: string) => SourceOrder;
   /**
    * The sources that go on while their task waits for a topic which they feed, and by how many ms at most.
    * Otherwise each of their records would cost the stream a round trip.
@@ -87,42 +90,58 @@ export function planTime(steps: readonly Step[], subtopologies: readonly Ends[])
     steps.flatMap(({ readsHistory, time }) => (readsHistory === false ? (time?.sources ?? []) : [])),
     timesOf,
   );
-  const sorted = new Map<string, SortedTopic>();
-  for (const step of steps) {
-    const topic = step.source?.topic;
-    if (topic?.isInternal !== true) continue;
-    const feeders = namesOf(timesOf(topic));
-    const isJoined = tables.includes(topic) || (step.kind === 'repartition' && streams.includes(topic));
-    if (isJoined && upstreamOf(topic).has(topic.name)) {
-      const causes = new Set(namesOf(closure(timesOf(topic), timesOf)));
-      sorted.set(topic.name, { feeders, isAwaited: true, causes });
-    } else if (step.kind === 'repartition') {
-      sorted.set(topic.name, { feeders, isAwaited: awaited.includes(topic) });
-    }
-  }
   const ranks = [
     ...new Set([tables, subtopologies.flatMap(({ sources }) => sources)].flatMap((each) => namesOf(each).sort())),
   ];
+  const joined = new Set(namesOf(tables));
+  const causesOf = (topic: TopicRef): Set<string> | undefined => {
+    const isRepartition = steps.some(({ kind, source }) => kind === 'repartition' && source?.topic === topic);
+    const isJoined = tables.includes(topic) || (isRepartition && streams.includes(topic));
+    if (!isJoined || !topic.isInternal || !upstreamOf(topic).has(topic.name)) return undefined;
+    return new Set(namesOf(closure(timesOf(topic), timesOf)));
+  };
+  const sorted = new Map<string, SortedTopic>();
+  for (const { kind, source } of steps) {
+    const causes = source && causesOf(source.topic);
+    if (source === undefined || (causes === undefined && kind !== 'repartition')) continue;
+    const feeders = timesOf(source.topic);
+    const waiters =
+      causes !== undefined || awaited.includes(source.topic) ? ranks.filter((it) => !causes?.has(it)) : [];
+    sorted.set(source.topic.name, {
+      feeders: namesOf(feeders),
+      ...(causes && { causes }),
+      forerunners: new Set(feeders.flatMap((feeder) => [...(causesOf(feeder) ?? [])])),
+      // Records of tables that stem from the same input must not wait for one another.
+      waiters: new Map(waiters.map((name) => [name, { waitsForTies: causes === undefined || !joined.has(name) }])),
+    });
+  }
+  const ahead = sourcesAhead(steps);
+  const isBehind = ({ name, isInternal }: TopicRef): boolean => !isInternal && !ahead.has(name);
+  // A record that went before its time would miss rows of a table that is not read ahead.
+  const patient = steps.flatMap(({ readsHistory, time, tableTime }) =>
+    readsHistory && closure(tableTime?.sources ?? [], timesOf).some(isBehind)
+      ? namesOf(closure(time?.sources ?? [], timesOf))
+      : [],
+  );
+  const orderOf = (name: string): SourceOrder => ({
+    aheadMs: ahead.has(name) ? GRACE_MS_DEFAULT : 0,
+    slackMs: ahead.has(name) || patient.includes(name) ? GRACE_MS_DEFAULT : SKEW_MS_MAX,
+  });
   return {
     followed: new Set(namesOf(groups.flat())),
     carried: new Map(carried),
     pools,
     sorted,
     ranks,
-    joined: new Set(namesOf(tables)),
-    ahead: sourcesAhead(steps),
+    joined,
+    orderOf,
     passing: new Map(connectedSteps(steps).flatMap((group) => passingIn(group, sorted))),
   };
 }
 
-/** Whether the records of a source lead to one of these topics in a cycle, and so run ahead of it. */
-export function leadsToAny(sorted: TimePlan['sorted'], source: string, topics: readonly string[]): boolean {
-  return topics.some((name) => sorted.get(name)?.causes?.has(source));
-}
-
 function passingIn(group: readonly Step[], sorted: TimePlan['sorted']): [string, number][] {
   const sources = group.flatMap(({ source }) => source?.topic.name ?? []);
-  const causes = sources.filter((name) => leadsToAny(sorted, name, sources));
+  const causes = sources.filter((name) => sources.some((topic) => sorted.get(topic)?.causes?.has(name)));
   const leadMsFor = (name: string): number => {
     const own = sorted.get(name)?.causes ?? new Set();
     const leadMs = passingLeadMs(group, own);

@@ -49,9 +49,9 @@ export function suppress<K, V>(table: TableFlow<Windowed<K>, V>, name: string): 
     time: heldTime(table.time, (task) => queueOf(task).earliestMs - table.time.windowMs),
     // A window is passed on once, so no update replaces a value.
     needOld: () => undefined,
-    lookup(task) {
-      const [read, queue] = [table.lookup(task), queueOf(task)];
-      return (key) => (queue.get(key.endMs, encodeKey(key)) === undefined ? read(key) : ABSENT);
+    lookup(task, stream) {
+      const [read, queue] = [table.lookup(task, stream), queueOf(task)];
+      return (key, atMs) => (queue.get(key.endMs, encodeKey(key)) === undefined ? read(key, atMs) : ABSENT);
     },
   };
 }

@@ -2,6 +2,7 @@ import type { Codec } from '@moldau/client';
 import { type Aggregation, layoutOf } from '../steps/aggregates.ts';
 import { ABSENT, extend, type Flow, requireCodec, type TableFlow } from '../steps/flow.ts';
 import { placedLike } from '../steps/placement.ts';
+import { withRecentRows } from '../steps/recent-rows.ts';
 import { NAME_THE_STORE } from '../steps/tables.ts';
 import { pack, type Stamped, unstamp } from '../stores/layout.ts';
 import { StoreAccess } from '../stores/store-access.ts';
@@ -115,11 +116,11 @@ export function windowedTable<K, V, A>(
       flow.time.needClosing();
     },
   };
-  return {
+  const windowed = { key: shape.codec(codecs.key), value };
+  const stored: TableFlow<Windowed<K>, A> = {
     ...table,
+    ...windowed,
     time,
-    key: shape.codec(codecs.key),
-    value,
     anchor: name,
     closeDelayMs: shape.closeDelayMs,
     lookup(task) {
@@ -131,6 +132,7 @@ export function windowedTable<K, V, A>(
       isOldNeeded = true;
     },
   };
+  return withRecentRows(stored, windowed);
 }
 
 function readerOf<K, A>(shape: WindowShape<K>, codecs: WindowState<K, A>['codecs']): StoreReader {

@@ -22,9 +22,12 @@ function rejecting(bad: string): (value: string | null) => string | null {
   };
 }
 
+/** A quiet topic would take the time of the other one, which a skipped record advances as a filtered one does. */
+const NEVER_QUIET = { quietAfterMs: Number.POSITIVE_INFINITY };
+
 function skipping(define: (builder: Builder) => unknown) {
   const reported: BadRecord[] = [];
-  return { reported, driver: driverOf(define, { onBadRecord: (bad) => reported.push(bad) }) };
+  return { reported, driver: driverOf(define, { ...NEVER_QUIET, onBadRecord: (bad) => reported.push(bad) }) };
 }
 
 /** Feeds one stream to each kind of state. */
@@ -66,7 +69,7 @@ describe('bad records', () => {
           if (bad.some((event) => event.value === value)) throw new Error('after all other steps');
         });
       });
-      const clean = driverOf((builder) => everything(builder, builder.stream(LEFT)));
+      const clean = driverOf((builder) => everything(builder, builder.stream(LEFT)), NEVER_QUIET);
       feed(driver, all, { hasRight: true });
       feed(
         clean,

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { keyValueStore, type Stream, streams, string, TestDriver, tumbling } from '../../src/index.ts';
-import { LEFT, named, OUT, output, play } from './scenario.ts';
+import { driverOf, finalRows, LEFT, named, OUT, output, pair, play } from './scenario.ts';
 
 type Texts = Stream<string | null, string>;
 
@@ -42,4 +42,24 @@ describe('the default partitions of the test driver', () => {
         .map(named);
     expect(outputOf(counts, 'a=x@1 b=x@10')).toBe('a[0,10]=1@1');
   });
+});
+
+test('test driver: the records of one call are a backlog, whose partitions are merged by time', () => {
+  using driver = driverOf(
+    (it) =>
+      it
+        .stream(LEFT)
+        .groupBy(() => 'all', string())
+        .reduce(pair)
+        .to(OUT),
+    { partitions: 2 },
+  );
+  const partitions = [
+    { a: 0, x: 50, c: 20, e: 40 },
+    { b: 10, d: 30 },
+  ].map((times, partition) =>
+    Object.entries(times).map(([value, atS]) => ({ value, partition, timestamp: 1_000 * atS })),
+  );
+  driver.pipe(LEFT, partitions.flat());
+  expect(finalRows(driver)).toEqual({ all: 'abxcde' });
 });

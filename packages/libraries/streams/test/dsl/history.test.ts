@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { type Builder, streams, TestDriver, tumbling } from '../../src/index.ts';
+import { type Builder, json, streams, string, TestDriver, tumbling, windowed } from '../../src/index.ts';
 import { driverOf, events, holds, LEFT, OUT, output, pair, play, RIGHT } from './scenario.ts';
 
 const ONE = { partitions: 1 };
@@ -35,29 +35,91 @@ describe('a stream joins a table as of its own time', () => {
         const view = it.table(RIGHT).mapValues((value) => value.toLowerCase());
         it.stream(LEFT).leftJoinTable(view, pair).to(OUT);
       },
-      'k=ax@15 k=bx@5',
+      'k=ax@15 k=bx@5 k=cy@20',
     ],
     [
-      'a count, which has only its current row',
+      'a count, as of the place of each record',
       (it) => {
         const counts = it.stream(RIGHT).groupByKey().count();
         it.stream(LEFT).leftJoinTable(counts.mapValues(String), pair).to(OUT);
       },
-      'k=a2@15 k=b2@5',
+      'k=a1@15 k=b1@5 k=c2@20',
     ],
     [
-      'a join of tables, which has only its current row',
+      'a join of tables, as of the place of each record',
       (it) => {
         const table = it.table(RIGHT);
         const both = table.join(table.toStream().toTable({ store: 'copy' }), pair);
         it.stream(LEFT).leftJoinTable(both, pair).to(OUT);
       },
-      'k=aYY@15 k=bYY@5',
+      'k=aXX@15 k=bXX@5 k=cYY@20',
     ],
   ])('%s', (_name, define, expected) => {
     using driver = driverOf(define);
-    play(driver, '>k=X@10 >k=Y@20 k=a@15 k=b@5');
+    play(driver, '>k=X@10 >k=Y@20 k=a@15 k=b@5 k=c@20');
     expect(output(driver)).toBe(expected);
+  });
+
+  test('a join of aggregates that change in place has its old rows for a stream that lags', () => {
+    using driver = driverOf((it) => {
+      const add = (all: string[], value: string): string[] => (all.push(value) > 0 ? all : []);
+      const lists = it
+        .stream(RIGHT)
+        .groupByKey()
+        .aggregate({ value: json<string[]>(), initial: (): string[] => [], add });
+      const both = lists.join(lists, (list) => ({ list }));
+      it.stream(LEFT)
+        .joinTable(both, (value, { list }) => value + list.join(''))
+        .to(OUT);
+    });
+    play(driver, '>k=X@10 >k=Y@20 >k=Z@30 k=a@5 k=b@25');
+    expect([output(driver), driver.dropped.late]).toEqual(['k=bXY@25', 0]);
+  });
+
+  test('windows have their old rows for a stream that lags', () => {
+    using driver = driverOf((it) =>
+      it
+        .stream(LEFT)
+        .selectKey((_, key) => ({ key: key ?? '', startMs: 0, endMs: 100 }))
+        .withCodecs({ key: windowed(string(), 100) })
+        .joinTable(it.stream(RIGHT).groupByKey().windowedBy(tumbling(100)).reduce(pair), pair)
+        .selectKey((_, key) => key?.key ?? '')
+        .to(OUT),
+    );
+    play(driver, '>k=X@10 >k=Y@20 >k=Z@30 k=a@5 k=b@25');
+    expect([output(driver), driver.dropped.late]).toEqual(['k=bXY@25', 0]);
+  });
+
+  test('a record is late if a computed table has never had its row, or has forgotten it', () => {
+    using driver = driverOf(
+      (it) => {
+        const last = it
+          .stream(RIGHT)
+          .groupBy((_, key) => key, string())
+          .reduce((_, value) => value);
+        it.stream(LEFT).joinTable(last.filter(Boolean), pair).to(OUT);
+      },
+      { partitions: 2 },
+    );
+    const update = (key: string, value: string, timestamp: number, partition = 0): void =>
+      driver.pipe(RIGHT, { key, value, timestamp, partition });
+    update('same', 'S', 1);
+    update('k', 'X', 10);
+    update('k', 'Y', 30);
+    update('k', 'Z', 20, 1);
+    play(driver, 'k=a@15 k=b@25');
+    for (let count = 0; count < 12; count++) update('k', 'x'.repeat(2 ** 20), 40);
+    play(driver, 'k=c@35 same=d@36');
+    const letters = driver.deadLetters.map(({ timestamp }) => timestamp);
+    expect([output(driver), letters]).toEqual(['k=aX@15 same=dS@36', [25, 35]]);
+  });
+
+  test('an update of a computed table that a record has missed is a dead letter', () => {
+    using driver = driverOf((it) =>
+      it.stream(LEFT).joinTable(it.stream(RIGHT).groupByKey().reduce(pair), pair).to(OUT),
+    );
+    play(driver, '>k=X@10 k=a@30 >j=Z@15 >k=Y@20 k=b@31');
+    expect([output(driver), driver.deadLetters.map(({ timestamp }) => timestamp)]).toEqual(['k=aX@30 k=bXY@31', [20]]);
   });
 
   test('a record whose row has left the history is a dead letter, unless the row is unchanged', () => {
@@ -73,8 +135,8 @@ describe('a stream joins a table as of its own time', () => {
 
   test('the history lasts for a stream that is far behind its table', () => {
     using driver = driverOf(joining, ONE);
-    play(driver, 'k=a@1 >k=X@10 >k=Y@3600000 >k=Z@7200000 k=b@20 k=c@3600001');
-    expect([output(driver), driver.dropped.late]).toEqual(['k=a_@1 k=bX@20 k=cY@3600001', 0]);
+    play(driver, 'j=a@1 >k=X@10 >k=Y@3600000 >k=Z@7200000 k=b@20 k=c@3600001');
+    expect([output(driver), driver.dropped.late]).toEqual(['j=a_@1 k=bX@20 k=cY@3600001', 0]);
   });
 
   test('an update that a record has missed changes the table, and is a dead letter', () => {
@@ -107,7 +169,7 @@ describe('a stream joins a table as of its own time', () => {
       driver.pipe(LEFT, records);
       play(driver, `>other=${round}@${Math.max(0, timestamp - 500)}`);
     }
-    play(driver, '>60.0=X@5999 >1.0=Y@99 >60.1=Z@6001');
+    play(driver, '>60.0=X@5999 >1.0=Y@99 >60.1=Z@7001');
     expect(driver.deadLetters.map(({ timestamp }) => timestamp)).toEqual([5_999, 99]);
   });
 
@@ -138,14 +200,14 @@ describe('a stream joins a table as of its own time', () => {
 
   test('the history of a busy table does not wait for an idle stream', () => {
     using driver = driverOf(joining, ONE);
-    play(driver, 'k=a@1');
+    play(driver, 'j=a@1');
     for (let second = 1; second <= 10_500; second++) {
       driver.pipe(RIGHT, { key: 'k', value: `${second}`, timestamp: 1_000 * second });
       if (second === 6_000) driver.restart();
     }
     driver.restart();
     play(driver, 'k=b@5000 k=c@10450000');
-    expect([output(driver), driver.dropped.late]).toEqual(['k=a_@1 k=c10450@10450000', 1]);
+    expect([output(driver), driver.dropped.late]).toEqual(['j=a_@1 k=c10450@10450000', 1]);
   });
 
   test('a key without a row takes its next one if that is at most a second newer, and a guest is not late', () => {

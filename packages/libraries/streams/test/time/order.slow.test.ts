@@ -44,8 +44,11 @@ function following(): Builder {
   return builder;
 }
 
-const chain = (count: number): string[] =>
-  Array.from({ length: count }, (_, index) => (index === 0 ? '0' : `${index - 1}>${index}`));
+const sameKey = (_row: unknown, key: string): string => key;
+
+const range = (count: number): number[] => Array.from({ length: count }, (_, index) => index);
+const chainOf = (all: number[]): string[] => all.map((_, at) => all.slice(Math.max(0, at - 1), at + 1).join('>'));
+const chain = (count: number): string[] => chainOf(range(count));
 
 describe('order behind a repartition', () => {
   test.each([
@@ -95,9 +98,9 @@ describe('order behind a repartition', () => {
   });
 
   test.each([
-    ['in the future', Date.now() + 3_000_000],
-    ['in the past', BASE_MS + 3_000_000],
-  ])('records with a clock that is ahead, %s, hold no other up', async (_name, wrongMs) => {
+    ['in the future', Date.now() + 3_000_000, [3, 4, 5]],
+    ['in the past', BASE_MS + 3_000_000, [5, 3, 4]],
+  ])('records with a clock that is ahead, %s, hold no other up', async (_name, wrongMs, middle) => {
     const on = await prepared();
     for (let index = 0; index < 20; index++) {
       const [partition, timestamp] = index === 3 || index === 4 ? [0, wrongMs] : [index % 2, BASE_MS + index];
@@ -105,7 +108,7 @@ describe('order behind a repartition', () => {
     }
     await on.producer.flush();
     await on.run(following());
-    await until(on.values).toEqual(chain(20));
+    await until(on.values).toEqual(chainOf(range(20).toSpliced(3, 3, ...middle)));
   });
 
   test('a table that is older than its history joins what it knows, and the join can be removed again', async () => {
@@ -190,6 +193,20 @@ describe('a stream joins a table on a cluster', () => {
     await until(on.values).toEqual(Array.from({ length: 20 }, (_, index) => `${index}${index}`));
   });
 
+  test('a table that is not read ahead has the row for a record that older ones follow', async () => {
+    const on = await prepared();
+    const builder = streams();
+    const prices = builder.table(PRICES);
+    prices.join(prices, pair);
+    builder.stream(WORDS).joinTable(prices, pair).to(OUT);
+    const send = ({ name }: typeof WORDS, atS: number) =>
+      on.producer.send(name, { key: 'tea', value: `@${atS}`, timestamp: BASE_MS + 1_000 * atS });
+    for (const atS of [0, 20]) await send(PRICES, atS);
+    for (const atS of [1, 30, 2, 3]) await send(WORDS, atS);
+    await on.run(builder);
+    await until(on.values).toEqual(['@1@0', '@30@20', '@2@0', '@3@0']);
+  });
+
   test('an order meets the row of its user, although that has a clock which is 30 ms ahead', async () => {
     const on = await prepared();
     const builder = streams();
@@ -237,6 +254,29 @@ describe('a stream joins a table on a cluster', () => {
       ['moved', 'deleted', 'guest'],
     ],
     ['is computed', (users) => users.join(users, String), [], ['same', 'moved', 'deleted', 'guest']],
+    [
+      'comes through a repartition',
+      (users) => users.toStream().repartition({ name: 'copy' }).toTable(),
+      ['sameOld'],
+      ['moved', 'deleted', 'guest'],
+    ],
+    [
+      'has new keys',
+      (users) => users.toStream().selectKey(sameKey).withCodecs({ key: string() }).toTable(),
+      [],
+      ['same', 'moved', 'deleted', 'guest'],
+    ],
+    [
+      'is a foreign-key join',
+      (users) =>
+        users
+          .toStream()
+          .repartition({ name: 'left' })
+          .toTable()
+          .joinForeign(users.toStream().repartition({ name: 'right' }).toTable(), sameKey, String, { value: string() }),
+      [],
+      ['same', 'moved', 'deleted', 'guest'],
+    ],
   ])('a record whose row was compacted away is a dead letter, if the table %s', async (_name, use, results, lost) => {
     const on = await prepared();
     const users = topic('users', string(), string());
@@ -265,7 +305,7 @@ describe('a stream joins a table on a cluster', () => {
     await until(() => on.values().sort()).toEqual(['deleted_', 'movedNew', ...results].sort());
     await app.caughtUp();
     const letters = on.watch('app-dead-letters', string());
-    await until(() => letters.map(({ value }) => value)).toEqual(lost);
+    await until(() => letters.map(({ value }) => value).sort()).toEqual(lost.toSorted());
   });
 
   test('a reset names a compacted table as a loss only if it is joined', async () => {

@@ -22,7 +22,7 @@ function logOf(draw: Draw, isHonest: boolean): Sent[] {
     const place = { timeMs: (times[lane] ?? 0) + draw(4), lane, offset: index };
     times[lane] = place.timeMs;
     const floorMs = draw(3) > 0 ? -1 : isHonest ? Math.min(...times) : draw(100);
-    const headers = !isHonest && draw(10) === 0 ? [] : [stampHeader(place, floorMs)];
+    const headers = !isHonest && draw(10) === 0 ? [] : [stampHeader(place, { floorMs, compactedMs: -1 })];
     offset += BigInt(1 + draw(2));
     const value = Uint8Array.of(index);
     return { place, message: { topic: 't', partition: 0, offset, timestamp: place.timeMs, key: null, value, headers } };
@@ -32,7 +32,7 @@ function logOf(draw: Draw, isHonest: boolean): Sent[] {
 /** Reads the log with random fetches, commits and crashes. Returns the numbers of the records with a committed effect. */
 function readAll(log: readonly Sent[], draw: Draw, bytesMax: number): number[] {
   const end = (log.at(-1)?.message.offset ?? 0n) + 2n;
-  const mark = { offset: end, bound: BEFORE_ALL, clearedAtMs: 1 };
+  const mark = { offset: end, bound: BEFORE_ALL, clearedAtMs: 1, compactedMs: -1 };
   let commit = { offset: 0n, metadata: '', taken: [] as number[] };
   let fetchAt = 0n;
   const seek = (offset: bigint): void => {
@@ -42,7 +42,17 @@ function readAll(log: readonly Sent[], draw: Draw, bytesMax: number): number[] {
     const { offset, metadata } = commit;
     seek(offset);
     return new SortedQueue(
-      { source: SOURCE, topic: 't', partition: 0, offset, end, metadata, lane: 0, horizonMs: () => Infinity },
+      {
+        source: SOURCE,
+        topic: 't',
+        partition: 0,
+        offset,
+        end,
+        metadata,
+        lane: 0,
+        order: { aheadMs: 0, slackMs: 0 },
+        wallMs: () => Infinity,
+      },
       { seek, bytesMax },
     );
   };
@@ -98,11 +108,13 @@ test.each([1e9, 4_000])('sorted queue: records that cannot be sorted come once t
 
 test('order: samples of the header and of the metadata', () => {
   const place = { timeMs: 1_800_000_000_000, lane: 2 ** 24 + 2, offset: 258 };
-  const header = stampHeader(place, -1);
+  const header = stampHeader(place, { floorMs: -1, compactedMs: 6 });
   expect(header.name).toBe('__streams.order');
-  expect(Buffer.from(header.value ?? []).toString('hex')).toBe('01a3185c5000000001000002000000000102000000000000');
-  expect(stampIn([header])).toEqual({ ...place, floorMs: -1 });
-  const text = 'streamTimeMs=5 next=5:1:9 sent.a1=5:1:8 done=4:0:7:30:41 moldau.addresses=1';
+  expect(Buffer.from(header.value ?? []).toString('hex')).toBe(
+    '01a3185c5000000001000002000000000102000000000000000000000007',
+  );
+  expect(stampIn([header])).toEqual({ ...place, floorMs: -1, compactedMs: 6 });
+  const text = 'streamTimeMs=5 next=5:1:9 sent.a1=5:1:8 done=4:0:7:30:41 updatedMs=3 compactedMs=2 moldau.addresses=1';
   expect(decodeMetadata(text).done).toEqual({ through: { timeMs: 4, lane: 0, offset: 7, at: 30 }, end: 41 });
   expect(encodeMetadata(decodeMetadata(text))).toBe(text);
 });

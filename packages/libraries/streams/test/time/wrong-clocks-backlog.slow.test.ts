@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { streams, string, topic, tumbling } from '../../src/index.ts';
-import { metric, stage, until, WORDS } from '../runtime/stage.ts';
+import { COUNTS, metric, stage, until, WORDS } from '../runtime/stage.ts';
 
 const HOUR_S = 3_600;
 const BASE_MS = Date.now() - 48 * HOUR_S * 1_000;
@@ -41,22 +41,44 @@ async function misplaced(input: readonly Sent[]): Promise<number> {
   return count;
 }
 
-/** Returns how many records windows of a minute find late. */
-async function late(input: readonly Sent[]): Promise<number> {
+/**
+ * Returns how many records windows of a minute find late, and checks that each record is counted or a dead letter.
+ *
+ * @param later is sent when stream time has reached the end of the backlog
+ */
+async function late(backlog: readonly Sent[], later: readonly Sent[] = []): Promise<number> {
   const on = await stage({ partitions: 1 });
-  for (const { atS } of input)
-    on.producer.enqueue(WORDS.name, { key: 'k', value: '', timestamp: BASE_MS + 1_000 * atS });
-  await on.producer.flush();
+  const send = async (input: readonly Sent[]): Promise<void> => {
+    for (const { atS } of input)
+      on.producer.enqueue(WORDS.name, { key: 'k', value: '', timestamp: BASE_MS + 1_000 * atS });
+    await on.producer.flush();
+  };
+  await send(backlog);
   const builder = streams();
-  builder.stream(WORDS).groupByKey().windowedBy(tumbling('1m')).count();
-  const app = await on.run(builder);
+  const counts = builder.stream(WORDS).groupByKey().windowedBy(tumbling('1m')).count();
+  // With a step that waits for stream time, the metrics show it.
+  counts.suppress();
+  counts
+    .toStream()
+    .selectKey((_, { startMs }) => `${startMs}`)
+    .to(COUNTS);
+  const app = await on.run(builder, later.length > 0 ? { quietAfterMs: 20 } : {});
+  if (later.length > 0)
+    await until(() => metric(app, 'task_time_seconds')).toBeCloseTo(BASE_MS / 1_000 + (backlog.at(-1)?.atS ?? 0));
+  await send(later);
   await app.caughtUp();
-  return metric(app, 'dropped_records_total');
+  const lateCount = metric(app, 'dropped_records_total');
+  const letters = lateCount > 0 ? on.watch('app-dead-letters', string()) : [];
+  const counted = (): number => Object.values<number>(on.totals()).reduce((sum, count) => sum + count, 0);
+  await until(() => [counted(), letters.length]).toEqual([backlog.length + later.length - lateCount, lateCount]);
+  return lateCount;
 }
 
 describe('wrong clocks in a backlog', () => {
   test.for<[string, Sent[]]>([
     ['one record an hour ahead', [...right(10, 0), ...odd(1, HOUR_S), ...right(90, 10)]],
+    ['one record 50 s ahead', [...right(10, 0), ...odd(1, 60), ...right(90, 10)]],
+    ['one record 4 s ahead', [...right(10, 0), ...odd(1, 14), ...right(90, 10)]],
     ['a device that was offline', [...right(61, 0, 10), ...odd(600, 1), ...right(10, 610, 10)]],
     ['the last of a fetch', right(15_000, 0).flatMap((it) => (it.atS % 3 ? it : [...odd(1, 20 * HOUR_S), it]))],
   ])('the others keep their order: %s', async ([, input]) => {
@@ -70,4 +92,17 @@ describe('wrong clocks in a backlog', () => {
       expect(await late(input)).toBe(0);
     },
   );
+
+  test.for<[string, Sent[], Sent[]]>([
+    ['1,100 in a row', [...start, ...odd(1_100, HOUR_S), ...right(50, 1_001)], []],
+    ['a clock that creeps away', [...start, ...odd(30, 1_001, 25), ...right(50, 1_001)], []],
+    ['a jump before a quiet time', [...right(10, 0), ...odd(1, HOUR_S)], right(50, 10)],
+  ])('what looks like a gap makes the records after it dead letters: %s', async ([, backlog, later]) => {
+    expect(await late(backlog, later)).toBe(50);
+  });
+
+  test('what looks like a gap delays the records after it in the order, and loses none', async () => {
+    // The twins go first.
+    expect(await misplaced([...right(10, 0), ...odd(600, HOUR_S), ...right(50, 10)])).toBe(50);
+  });
 });

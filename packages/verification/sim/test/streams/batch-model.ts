@@ -27,6 +27,8 @@ export interface Input {
   readonly timeMs: number;
   /** Whether its time comes from a clock that is far ahead. */
   readonly isAhead?: boolean;
+  /** Whether such a time has passed when the application reads it. */
+  readonly isPast?: boolean;
   /** Whether it changes a table that a stream joins. */
   readonly isJoined?: boolean;
 }
@@ -55,7 +57,7 @@ interface Batch {
   readonly cameFirst: (record: string, row: string) => boolean;
 }
 
-/** As the manual states it: a key without a row takes its next one, if that is at most so much newer. */
+/** As the manual states it: clocks may differ by so much. */
 export const SKEW_MS = 1_000;
 
 /** Returns the records or the updates of rows. @param inputs in the order in which they were appended */
@@ -80,6 +82,29 @@ export function partitionTimes(inputs: readonly Input[]): number[] {
   });
 }
 
+/** Returns for each input the time of its place, as the manual defines it. A joined table is in order here. */
+function placeTimes(inputs: readonly Input[]): number[] {
+  const places = new Map<Input, number>();
+  for (const own of Map.groupBy(inputs, ({ topic, partition }) => `${topic}/${partition}`).values()) {
+    let reachedMs = 0;
+    for (const [index, input] of own.entries()) {
+      const voters = own.slice(index + 1, index + 1 + (input.timeMs - reachedMs > 30_000 ? 1_000 : 10));
+      const times = voters.map(({ timeMs }) => timeMs).filter((timeMs) => timeMs >= reachedMs);
+      const against = times.flatMap((timeMs, at) => (timeMs < input.timeMs - SKEW_MS ? at + 1 : []));
+      const isOutvoted = against.some((voteCount, at) => at + 1 > voteCount - (at + 1) + 1);
+      if (!input.isAhead || input.isPast)
+        reachedMs = Math.max(reachedMs, isOutvoted ? Math.min(...times) : input.timeMs);
+      places.set(input, reachedMs);
+    }
+  }
+  return inputs.map((input) => places.get(input) ?? 0);
+}
+
+export function hasOutvoted(inputs: readonly Input[]): boolean {
+  const times = partitionTimes(inputs);
+  return placeTimes(inputs).some((timeMs, index) => timeMs < (times[index] ?? 0));
+}
+
 /** Returns the rows that these updates leave. */
 export function lastRows(updates: readonly Output[]): Map<string, string> {
   const rows = new Map<string, string>();
@@ -92,7 +117,7 @@ export function lastRows(updates: readonly Output[]): Map<string, string> {
 
 /** Merges the partitions by their time. Each keeps its order, and at the same time a table comes before its stream. */
 export function merged(inputs: readonly Input[]): Batch['inputs'] {
-  const times = partitionTimes(inputs);
+  const times = placeTimes(inputs);
   return inputs
     .map((input, index) => ({ input, atMs: times[index] ?? 0 }))
     .sort((left, right) => left.atMs - right.atMs || Number(!left.input.isJoined) - Number(!right.input.isJoined))

@@ -6,7 +6,7 @@ import { SimRandom, WALL_ORIGIN_MS } from '@moldau/sim-host';
 import { shuffled } from '../../src/pick.ts';
 import type { Input } from './batch-model.ts';
 import { KINDS, type Kind, Parts } from './kinds.ts';
-import { hasForeignKey, KEYS, type Plan, stepsOf } from './plan.ts';
+import { KEYS, type Plan, stepsOf } from './plan.ts';
 
 /** Their number and that of the kinds have no common divisor, so consecutive seeds go through all pairs. */
 export const TROUBLES = [
@@ -81,7 +81,10 @@ export interface Case {
   readonly idleWaitMs?: number;
 }
 
-type Setting = Omit<Case, 'inputs' | 'unattended' | 'script'> & { readonly unitMs: number };
+type Setting = Omit<Case, 'inputs' | 'unattended' | 'script'> & {
+  readonly unitMs: number;
+  readonly mayTableLag: boolean;
+};
 
 export function drawCase(seed: number): Case {
   const random = new SimRandom(seed).fork('streams');
@@ -142,13 +145,15 @@ function drawSetting(seed: number, random: SimRandom): Setting {
       forgets: trouble === 'pause with losses' ? step === forgetting : trouble !== 'pause',
     }),
   );
+  const streamLags = isLive && trouble === 'skewed producers' && kind.hasRecentRows === true;
   const graceUnits = isUnordered(trouble) ? 10 : parts.one(0, 10);
   return {
     seed,
     kind: kind.name,
     trouble,
     plan,
-    isLive: isLive && !(kind.needsOrder && isUnordered(trouble)),
+    isLive: streamLags || (isLive && !(kind.needsOrder && isUnordered(trouble))),
+    mayTableLag: !streamLags,
     instanceCount: parts.one(1, 2, 3),
     partitionCount: trouble.endsWith('partitioner') ? parts.one(3, 4) : parts.one(1, 2, 3, 3, 4, 4),
     sources,
@@ -184,9 +189,6 @@ function drawInputs(setting: Setting, random: SimRandom): Input[][] {
   const traffic = drawTraffic(setting, random, { startMs, count });
   for (const [index, input] of traffic.entries()) {
     const part = Math.floor((index * parts.length) / traffic.length);
-    // A computed table cannot tell that compaction has removed the rows which such a record would have to meet.
-    const mayLackRow = isCompacted(setting) && hasForeignKey(setting.plan) && (part === 1 || part === 2);
-    if (mayLackRow && roleOf(setting, input) === 'stream') continue;
     parts[part]?.push({ ...input, timeMs: input.timeMs + Math.max(0, part - 1) * PAUSE_MS });
   }
   const endMs = Math.max(...parts.flat().map((it) => (it.isAhead ? 0 : it.timeMs))) + closingMs;
@@ -215,7 +217,7 @@ function drawTraffic(setting: Setting, random: SimRandom, { startMs, count }: { 
   const below = (end: number): number => Math.floor(random.between(0, end));
   // The history of a joined table is that of its times, so it must be in order.
   const isInOrder = (topic: string): boolean => feedsJoinedTable(setting.plan, topic);
-  const tableLags = random.chance(0.5);
+  const tableLags = random.chance(0.5) && setting.mayTableLag;
   const disorderMs = Math.min(graceMs, 10 * unitMs);
   // Few keys leave partitions empty. The first key is the busiest, and the last one ends early.
   const keys = shuffled(random, KEYS).slice(0, 2 + below(KEYS.length - 1));
@@ -243,6 +245,14 @@ function drawTraffic(setting: Setting, random: SimRandom, { startMs, count }: { 
   const inputs: Input[] = distinct.sort((left, right) => left.sentMs - right.sentMs).map(({ input }) => input);
   if (trouble !== 'wrong clock') return inputs;
   const victim = shuffled(random, inputs.slice(0, -5)).find(({ topic, value }) => value && !isInOrder(topic));
+  const near = random.fork('near');
+  if (!setting.isLive && near.chance(0.5)) {
+    // Under a minute ahead, and not in the future.
+    const timeMs = (victim?.timeMs ?? 0) + Math.floor(near.between(0.5, 1) * Math.min(count * unitMs, 59_000));
+    return inputs.map((it) =>
+      it === victim && inputs.every((other) => other.timeMs !== timeMs) ? { ...it, timeMs } : it,
+    );
+  }
   const isUnchecked = sources.some(({ topic, hasTimeInValue }) => topic === victim?.topic && hasTimeInValue);
   const aheadMs = isUnchecked ? (random.chance(0.5) ? 3_650 : 0.5) * DAY_MS : 50 * 60_000;
   return inputs.map((it) => (it === victim ? { ...it, timeMs: WALL_ORIGIN_MS + aheadMs, isAhead: true } : it));
@@ -286,9 +296,12 @@ function drawScript(setting: Setting, [rows = [], first = [], ...later]: Input[]
     running[random.uint32() % running.length]?.push({ act: 'kill broker', ms: random.between(0, 1_000) });
   // By then, the clock no longer shows that a time was wrong.
   const delay: Action[] = trouble === 'wrong clock' && random.chance(0.3) ? [{ act: 'skip time', ms: DAY_MS }] : [];
+  const backlog = first.map((it) =>
+    it.isAhead && delay.length > 0 && it.timeMs < WALL_ORIGIN_MS + DAY_MS ? { ...it, isPast: true } : it,
+  );
   const script = isLive
     ? [send(rows), ...all('start'), wait(FIRST_SEND_MS), ...running.flat()]
-    : [send(rows), send(first), ...delay, ...all('start'), ...running.flat()];
+    : [send(rows), send(backlog), ...delay, ...all('start'), ...running.flat()];
   if (later.length === 0) return script;
   // Compaction drops a tombstone in its second pass, and only from a segment that a later record has closed.
   const away = later.flatMap((inputs, index): Action[] => [

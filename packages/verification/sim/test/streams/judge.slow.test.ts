@@ -2,7 +2,7 @@
 import { env } from 'node:process';
 import { sampled, sized } from '@moldau/sim-host/test-tier';
 import { describe, expect, test } from 'vitest';
-import { drawCase, hasLaggingTable, TROUBLES } from './cases.ts';
+import { drawCase, TROUBLES } from './cases.ts';
 import { runOnCluster } from './cluster-run.ts';
 import { runInDriver } from './driver-run.ts';
 import { KINDS } from './kinds.ts';
@@ -11,23 +11,24 @@ import { caseText, faultOf } from './verdict.ts';
 const LOG_LINES = 30;
 /** The updates of a count by a new key had the times of their arrival order. */
 const FAILED_ONCE = [166, 787];
+/** A quiet topic did not take the time of the other one, and an update of the same ms as a record was no dead letter. */
+const FAILED_IN_DRIVER = [1_589, 8_981];
+/** A stream lags behind a computed table, and a table lags before an aggregate. Few seeds draw these. */
+const RARE = [181, 775, 4_394];
 
 const SELECTION = env['JUDGE_SEEDS'];
 const [FIRST = 0, LAST = FIRST] = (SELECTION ?? '0-999').split('-').map(Number);
 const SEEDS = Array.from({ length: LAST - FIRST + 1 }, (_, index) => FIRST + index);
 
-/** The model cannot tell what a missed update does to an aggregate after the join. */
-function isJudged(seed: number): boolean {
-  const drawn = drawCase(seed);
-  return 'records' in drawn.plan || !hasLaggingTable(drawn);
-}
-
 describe('streams and the batch model', () => {
   const onCluster = SELECTION
     ? SEEDS
-    : sampled([...new Set([...FAILED_ONCE, ...SEEDS])], FAILED_ONCE.length + KINDS.length + TROUBLES.length);
+    : sampled(
+        [...new Set([...FAILED_ONCE, ...RARE, ...SEEDS])],
+        FAILED_ONCE.length + RARE.length + KINDS.length + TROUBLES.length,
+      );
 
-  test.for(onCluster.filter(isJudged))('seed %i on a cluster', async (seed) => {
+  test.for(onCluster)('seed %i on a cluster', async (seed) => {
     const drawn = drawCase(seed);
     const outcome = await runOnCluster(drawn);
     const fault = faultOf(drawn, outcome);
@@ -36,10 +37,8 @@ describe('streams and the batch model', () => {
 
   test('the test driver has the same results', () => {
     const count = sized({ usual: KINDS.length * TROUBLES.length, nightly: SEEDS.length });
-    for (const seed of SEEDS.slice(0, count)) {
+    for (const seed of [...FAILED_IN_DRIVER, ...SEEDS.slice(0, count)]) {
       const drawn = drawCase(seed);
-      // The order of a test's calls is that of its input, so an update of the same ms is not missed there.
-      if (hasLaggingTable(drawn)) continue;
       const fault = faultOf(drawn, runInDriver(drawn));
       if (fault !== undefined) expect.fail(`${caseText(drawn)}\n${fault}`);
     }

@@ -96,6 +96,8 @@ export interface Kind {
   readonly draw: (parts: Parts) => Plan;
   /** Whether its results always depend on the order among partitions, which skewed producers leave open. */
   readonly needsOrder?: true;
+  /** Whether it has the results of the batch all the same if only its streams are skewed. */
+  readonly hasRecentRows?: true;
   /** Whether a late record may be a result of several inputs. */
   readonly mixesInputs?: true;
 }
@@ -137,6 +139,7 @@ export const KINDS: readonly Kind[] = [
   {
     name: 'stream with computed table',
     needsOrder: true,
+    hasRecentRows: true,
     draw: (p) => ({ records: p.joinTable(p.anyStream(), p.one(p.folded(p.anyStream('b'), 'count'), p.foreign())) }),
   },
   {

@@ -63,6 +63,10 @@ export function hasForeignKey(plan: Plan): boolean {
   return stepsOf(plan).some(({ step }) => step === 'joinForeign');
 }
 
+export function joinsComputedTable(plan: Plan): boolean {
+  return stepsOf(plan).some((it) => it.step === 'joinTable' && ['fold', 'joinForeign'].includes(it.table.step));
+}
+
 /** Returns a line such as `fold(selectKey(stream(a), 3), list)`. */
 export function planText(plan: object): string {
   const parts = Object.entries(plan).flatMap(([name, part]) => {

@@ -1,7 +1,7 @@
 /** Compares what an application has done with the batch model. */
 import { batchResults, type Input, lastRows, type Output, partitionTimes, SKEW_MS } from './batch-model.ts';
 import { type Case, hasLaggingTable, isMisplaced } from './cases.ts';
-import { planText, stepsOf } from './plan.ts';
+import { joinsComputedTable, planText, stepsOf } from './plan.ts';
 
 /** What a user sees of a run. */
 export interface Outcome {
@@ -31,7 +31,7 @@ export function faultOf(of: Case, { outputs, letters, stops, forgotten }: Outcom
     const input = of.inputs.find(({ value }) => value === inputIn(letter));
     if (input === undefined) return `the dead letter ${JSON.stringify(letter)} is no input`;
     if (dead.has(input)) return `${input.value} is a dead letter twice`;
-    if (!mayBeDead(of, input) && !mayLackRow(of, input, forgotten))
+    if (!mayBeDead(of, input) && !mayLackRow(of, input, forgotten) && !mayBeForgotten(of, input))
       return `${input.value} is a dead letter, and not later than the grace`;
     dead.add(input);
   }
@@ -44,12 +44,24 @@ export function faultOf(of: Case, { outputs, letters, stops, forgotten }: Outcom
       : [...lastRows(all)].map(([key, value]) => `${key} = ${value}`);
   const expected = batchResults(of.plan, counted, (record, row) => cameFirst(of, outputs, { record, row }));
   // The dead letter of an update stands for the records of its key that have missed it.
-  const excused = (hasLaggingTable(of) ? missed : []).flatMap((update) =>
-    overtakers(of, update).map(({ value }) => new RegExp(`^${update.key} = .*\\b${value}\\b`)),
-  );
-  const judged = (all: readonly Output[]): string[] =>
-    certain(of, lines(all)).filter((line) => !excused.some((each) => each.test(line)));
+  const excused = (hasLaggingTable(of) ? missed : []).flatMap((update) => missersOf(of, update));
+  const isRight = (text: string): boolean => !excused.some((value) => text.startsWith(`${value}+`));
+  // A row after such a join is a set of its results.
+  const spared = (all: readonly Output[]): Output[] =>
+    all.flatMap((it) => {
+      const value = it.value?.split(' ').filter(isRight).join(' ') ?? null;
+      return value === '' && it.value !== '' ? [] : { ...it, value };
+    });
+  const judged = (all: readonly Output[]): string[] => certain(of, lines(spared(all)));
   return firstDifference(judged(expected), judged(outputs));
+}
+
+/** Returns the values with which the records that may have missed an update reach the join. */
+function missersOf(of: Case, update: Input): (string | null)[] {
+  const joined = stepsOf(of.plan).flatMap((it) =>
+    it.step === 'joinTable' ? batchResults({ records: it.of }, overtakers(of, update)) : [],
+  );
+  return joined.filter(({ key }) => key === update.key).map(({ value }) => value);
 }
 
 /** Returns the records that were processed before an update of a joined table was sent, and that may belong to it. */
@@ -114,6 +126,13 @@ function mayBeDead({ plan, inputs, graceMs, isLive }: Case, input: Input): boole
   const reachedMs = Math.max(...times.slice(isLive ? 0 : index, index + 1));
   const hasGrace = stepsOf(plan).some(({ step }) => ['windows', 'joinStream', 'joinTable'].includes(step));
   return hasGrace && reachedMs - input.timeMs > graceMs;
+}
+
+/** A computed table has its replaced rows only in memory, so a record that lags may be late after a restart. */
+function mayBeForgotten({ plan, inputs, script, isLive }: Case, input: Input): boolean {
+  const sent = inputs.slice(0, inputs.indexOf(input));
+  const lags = isLive && sent.some(({ isJoined, timeMs }) => isJoined && timeMs > input.timeMs);
+  return joinsComputedTable(plan) && lags && script.some(({ act }) => act === 'close' || act === 'kill');
 }
 
 /** Compaction does not tell whose rows it has removed, so any that it has passed may have had an older one. */
