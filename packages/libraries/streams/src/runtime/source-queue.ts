@@ -1,9 +1,9 @@
 import { Fifo, present } from '@moldau/base';
 import type { Message, PartitionName } from '@moldau/client';
+import { PartitionOrder, type SourceOrder } from '../task/partition-order.ts';
 import type { Place } from '../task/place.ts';
 import type { DropReason, Task } from '../task/task.ts';
 import type { TopicRef } from '../task/topic-ref.ts';
-import { PartitionOrder, type SourceOrder } from '../task/partition-order.ts';
 import { decodeMetadata } from './offset-metadata.ts';
 import { bytesOf, type Cursor } from './read-logs.ts';
 

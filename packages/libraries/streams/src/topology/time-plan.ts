@@ -1,6 +1,6 @@
+import type { SourceOrder } from '../task/partition-order.ts';
 import { GRACE_MS_DEFAULT, SKEW_MS_MAX } from '../task/progress.ts';
 import type { TopicRef } from '../task/topic-ref.ts';
-import type { SourceOrder } from '../task/partition-order.ts';
 import { TopologyError } from '../topology-error.ts';
 import type { Step } from './graph.ts';
 import { connectedSteps, passingLeadMs, sourcesAhead } from './lineage.ts';
