@@ -13,8 +13,8 @@ const LOG_LINES = 30;
 const FAILED_ONCE = [166, 787];
 /** A quiet topic did not take the time of the other one, and an update of the same ms as a record was no dead letter. */
 const FAILED_IN_DRIVER = [1_589, 8_981];
-/** A stream lags behind a computed table, and a table lags before an aggregate. Few seeds draw these. */
-const RARE = [181, 775, 4_394];
+/** One record is under a minute ahead; a stream lags behind a computed table; a table lags before an aggregate. */
+const RARE = [194, 1_666, 4_394];
 
 const SELECTION = env['JUDGE_SEEDS'];
 const [FIRST = 0, LAST = FIRST] = (SELECTION ?? '0-999').split('-').map(Number);
