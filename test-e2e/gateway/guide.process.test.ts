@@ -109,7 +109,10 @@ describe.skipIf(onPath('curl') === undefined)('guide of HTTP', () => {
     );
     const rows = () => page.evaluate('[...globalThis.rows?.values() ?? []]');
     await expect.poll(rows, { timeout: 20_000 }).toEqual([{ balance: 100 }]);
-    await fetch(`http://${address}/topics/accounts/keys?key=ann`, { method: 'DELETE', headers: { 'if-match': '"1@0"' } });
+    await fetch(`http://${address}/topics/accounts/keys?key=ann`, {
+      method: 'DELETE',
+      headers: { 'if-match': '"1@0"' },
+    });
     await expect.poll(rows, { timeout: 20_000 }).toEqual([]);
   });
 
