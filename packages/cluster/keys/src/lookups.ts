@@ -7,6 +7,9 @@ import type { KeyIndex } from './indexing/key-index.ts';
 /** Searches of the disk that one request runs at a time. */
 export const SEARCHES_MAX = 64;
 
+/** Nobody waits for an index that lacks more offsets, because the other reads of the request would wait too. */
+const AWAITED_LAG_MAX = 200_000;
+
 /** Resolves when the index has all records that the partition has now. @throws RequestError */
 export async function reachEnd(
   { clock, timers }: BrokerView,
@@ -19,6 +22,10 @@ export async function reachEnd(
   if (index.has(log.endOffset)) return;
   const late = (): Error =>
     new RequestError('OFFSET_NOT_AVAILABLE', `the index of keys is being built, and lacks ${index.lag} offsets`);
+  if (index.lag > AWAITED_LAG_MAX) {
+    index.follow();
+    throw late();
+  }
   await withTimeout(timers, index.reach(log.endOffset), { timeoutMs: deadlineMs - clock.nowMs(), late });
 }
 

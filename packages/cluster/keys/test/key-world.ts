@@ -90,7 +90,14 @@ export class KeyWorld extends BrokerWorld {
         ...rest,
       }),
     );
-    const { results } = await channel.call(KeyApiService.readKeys, { reads }, { timeoutMs: 10_000 });
+    const results = await new Promise<readonly KeyReadResult[]>((resolve, reject) => {
+      const stream = channel.open(KeyApiService.readKeys, {
+        onMessage: (response) => resolve(response.results),
+        onReady: () => undefined,
+        onClose: ({ message }) => reject(new Error(message)),
+      });
+      stream.send({ correlation: 1, reads });
+    });
     channel.close();
     return results;
   }

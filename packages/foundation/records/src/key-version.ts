@@ -21,8 +21,7 @@ export function versionText({ offset, leaderEpoch }: KeyVersion): string {
 
 /** Reads `OFFSET@EPOCH` or `OFFSET`. Returns undefined for any other text. */
 export function parseVersion(text: string): KeyVersion | undefined {
-  const [, offset, leaderEpoch = -1] = /^(\d{1,16})(?:@(\d{1,10}))?$/.exec(text) ?? [];
-  return Number.isSafeInteger(Number(offset))
-    ? { offset: Number(offset), leaderEpoch: Number(leaderEpoch) }
-    : undefined;
+  const match = /^(\d{1,16})(?:@(\d{1,10}))?$/.exec(text);
+  const offset = Number(match?.[1]);
+  return Number.isSafeInteger(offset) ? { offset, leaderEpoch: Number(match?.[2] ?? -1) } : undefined;
 }

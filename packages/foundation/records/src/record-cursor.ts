@@ -51,6 +51,15 @@ export class RecordCursor {
     this.#checkEnd();
   }
 
+  /** Passes records of a valid batch by their lengths alone. */
+  skipRecords(count: number): void {
+    for (let left = count; left > 0; left--) {
+      this.#position = this.end;
+      const sizeBytes = this.#varint();
+      this.end = this.#position + sizeBytes;
+    }
+  }
+
   /** @throws MalformedBytesError */
   nextHeader(): void {
     this.#keyAndValue();

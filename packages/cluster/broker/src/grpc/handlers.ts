@@ -5,7 +5,7 @@ import { fetchHandler } from './fetch-stream.ts';
 import { findCoordinatorHandler } from './find-coordinator.ts';
 import { forwardedHandlers } from './forwarded-requests.ts';
 import { groupHandlers } from './group-requests.ts';
-import { readKeysHandler } from './key-requests.ts';
+import { readKeysHandler } from './key-stream.ts';
 import { markerHandler } from './marker-requests.ts';
 import { metadataHandlers } from './metadata-requests.ts';
 import { mirrorHandlers } from './mirror-requests.ts';

@@ -19,31 +19,42 @@ export interface Entry {
   readonly isTombstone: boolean;
 }
 
-export function wordsOf([high, middle, low]: Digest, { offset, isTombstone }: Entry): number[] {
-  return [high, middle, low, Math.floor(offset / LOWER_OFFSETS), (offset % LOWER_OFFSETS) * 2 + Number(isTombstone)];
+/** Writes an entry into the first words of an array, and returns that. */
+export function writeEntry(words: Uint32Array, digest: Digest, { offset, isTombstone }: Entry): Uint32Array {
+  words[0] = digest[0];
+  words[1] = digest[1];
+  words[2] = digest[2];
+  words[3] = Math.floor(offset / LOWER_OFFSETS);
+  words[4] = (offset % LOWER_OFFSETS) * 2 + (isTombstone ? 1 : 0);
+  return words;
+}
+
+export function copyEntry(from: Uint32Array, fromAt: number, to: Uint32Array, toAt: number): void {
+  for (let word = 0; word < ENTRY_WORDS; word++) to[toAt + word] = from[fromAt + word] ?? 0;
 }
 
 /** @param at the position of the entry's first word */
-export function entryAt(words: ArrayLike<number>, at: number): Entry {
+export function entryAt(words: Uint32Array, at: number): Entry {
   const offset = (words[at + 3] ?? 0) * LOWER_OFFSETS + ((words[at + 4] ?? 0) >>> 1);
   return { offset, isTombstone: isTombstoneAt(words, at) };
 }
 
-export function isTombstoneAt(words: ArrayLike<number>, at: number): boolean {
+export function isTombstoneAt(words: Uint32Array, at: number): boolean {
   return ((words[at + 4] ?? 0) & 1) === 1;
 }
 
 /** Compares the first `count` words of two entries. */
 export function compareWords(
-  left: ArrayLike<number>,
+  left: Uint32Array,
   leftAt: number,
-  right: ArrayLike<number>,
+  right: Uint32Array,
   rightAt: number,
   count: number,
 ): number {
   for (let word = 0; word < count; word++) {
-    const difference = (left[leftAt + word] ?? 0) - (right[rightAt + word] ?? 0);
-    if (difference !== 0) return difference;
+    const one = left[leftAt + word] ?? 0;
+    const other = right[rightAt + word] ?? 0;
+    if (one !== other) return one < other ? -1 : 1;
   }
   return 0;
 }

@@ -41,10 +41,10 @@ export async function merge(
   }
   for (const cursor of cursors) await cursor.fill();
   const digest = new Uint32Array(DIGEST_WORDS);
+  const replaces = (cursor: Cursor): boolean =>
+    cursor.isAt(digest) && (!keepsHistories || isTombstoneAt(cursor.words, cursor.at));
   while (takeLeast(cursors, digest)) {
-    const firstKept = cursors.findLastIndex(
-      (cursor) => cursor.isAt(digest) && (!keepsHistories || isTombstoneAt(cursor.words, cursor.at)),
-    );
+    const firstKept = cursors.findLastIndex(replaces);
     for (let index = 0; index < cursors.length; index++) {
       for (const cursor = cursors[index]; cursor?.isAt(digest); ) {
         const isKept = index >= firstKept && !(isOldest && isTombstoneAt(cursor.words, cursor.at));

@@ -1,7 +1,19 @@
 import type { Offset } from '@moldau/base';
-import { compareWords, DIGEST_WORDS, type Digest, ENTRY_WORDS, type Entry, entryAt, wordsOf } from './entry.ts';
+import {
+  compareWords,
+  copyEntry,
+  DIGEST_WORDS,
+  type Digest,
+  ENTRY_WORDS,
+  type Entry,
+  entryAt,
+  writeEntry,
+} from './entry.ts';
 
 const CAPACITY_MIN = 8;
+const ANY_ENTRY: Entry = { offset: 0, isTombstone: false };
+/** Holds the entry that a method works on. */
+const CURRENT = new Uint32Array(ENTRY_WORDS);
 
 /**
  * Entries in memory, in a hash table without an object for each. A link is the number of an entry plus 1, and 0 is none.
@@ -25,42 +37,48 @@ export class RecentEntries {
   /** Entries must be added in the order of their offsets. */
   add(digest: Digest, entry: Entry): void {
     if (this.#count === this.#earlier.length) this.#grow();
-    const slot = this.#slotOf(digest, 0);
+    const slot = this.#slotOf(writeEntry(CURRENT, digest, entry), 0);
     const last = this.#slots[slot] ?? 0;
     const replaces = entry.isTombstone || !this.#keepsHistories;
     const link = replaces && last !== 0 ? last : ++this.#count;
-    this.#words.set(wordsOf(digest, entry), positionOf(link));
+    copyEntry(CURRENT, 0, this.#words, positionOf(link));
     this.#earlier[link - 1] = replaces ? 0 : last;
     this.#slots[slot] = link;
     if (entry.isTombstone) this.firstTombstone = Math.min(this.firstTombstone, entry.offset);
   }
 
   last(digest: Digest): Entry | undefined {
-    const link = this.#slots[this.#slotOf(digest, 0)] ?? 0;
+    const link = this.#lastLink(digest);
     return link === 0 ? undefined : entryAt(this.#words, positionOf(link));
   }
 
   /** Returns the entries of a key, oldest first. */
   all(digest: Digest): Entry[] {
-    return this.#positionsUpTo(this.#slots[this.#slotOf(digest, 0)] ?? 0).map((at) => entryAt(this.#words, at));
+    const positions = this.#addPositions(this.#lastLink(digest), []);
+    return positions.reverse().map((at) => entryAt(this.#words, at));
   }
 
   /** Returns the position of each entry in `words`, in the order of a run. */
   sorted(): { readonly words: Uint32Array; readonly positions: readonly number[] } {
     const words = this.#words;
-    const links = [...this.#slots.filter((link) => link !== 0)];
-    links.sort((left, right) => compareWords(words, positionOf(left), words, positionOf(right), DIGEST_WORDS));
-    return { words, positions: links.flatMap((link) => this.#positionsUpTo(link)) };
+    const positions: number[] = [];
+    for (const last of this.#slots) this.#addPositions(last, positions);
+    positions.sort((left, right) => compareWords(words, left, words, right, ENTRY_WORDS));
+    return { words, positions };
   }
 
-  #positionsUpTo(last: number): number[] {
-    const positions: number[] = [];
+  #lastLink(digest: Digest): number {
+    return this.#slots[this.#slotOf(writeEntry(CURRENT, digest, ANY_ENTRY), 0)] ?? 0;
+  }
+
+  /** Adds the positions of a key's entries, newest first. */
+  #addPositions(last: number, positions: number[]): number[] {
     for (let link = last; link !== 0; link = this.#earlier[link - 1] ?? 0) positions.push(positionOf(link));
-    return positions.reverse();
+    return positions;
   }
 
   /** Returns the slot of a digest, or the free one that it would take. */
-  #slotOf(words: ArrayLike<number>, at: number): number {
+  #slotOf(words: Uint32Array, at: number): number {
     const slots = this.#slots;
     let slot = Math.floor(((words[at] ?? 0) / 2 ** 32) * slots.length);
     for (let link = slots[slot] ?? 0; link !== 0; link = slots[slot] ?? 0) {

@@ -1,5 +1,5 @@
 import type { DiskFile } from '@moldau/base';
-import { ENTRY_WORDS } from './entry.ts';
+import { copyEntry, ENTRY_WORDS } from './entry.ts';
 import { Run, type RunPorts } from './run.ts';
 import {
   BLOCK_BYTES,
@@ -66,10 +66,10 @@ export class RunWriter {
     return this.#blocks === CHUNK_BLOCKS;
   }
 
-  add(words: ArrayLike<number>, at: number): void {
+  add(words: Uint32Array, at: number): void {
     const index = this.count++ % BLOCK_ENTRIES;
     const to = this.#blocks * BLOCK_WORDS + index * ENTRY_WORDS;
-    for (let word = 0; word < ENTRY_WORDS; word++) this.#chunk[to + word] = words[at + word] ?? 0;
+    copyEntry(words, at, this.#chunk, to);
     if (index === 0) this.#firsts.push(...this.#chunk.subarray(to, to + ENTRY_WORDS));
     if (index === BLOCK_ENTRIES - 1) this.#endBlock();
   }
@@ -86,7 +86,7 @@ export class RunWriter {
   async finish(footer: Uint8Array): Promise<void> {
     if (this.count % BLOCK_ENTRIES > 0) this.#endBlock();
     if (this.isFull) await this.write();
-    const firsts = this.#firsts;
+    const firsts = Uint32Array.from(this.#firsts);
     if (firsts.length <= ENTRY_WORDS) {
       bytesOf(this.#chunk).set(footer, this.#blocks * BLOCK_BYTES);
       this.#endBlock();

@@ -1,5 +1,5 @@
 import { type DiskFile, type Offset, type Ports, partitionPoint, type RecentlyUsed } from '@moldau/base';
-import { compareWords, DIGEST_WORDS, type Digest, ENTRY_WORDS, type Entry, entryAt, wordsOf } from './entry.ts';
+import { compareWords, DIGEST_WORDS, type Digest, ENTRY_WORDS, type Entry, entryAt, writeEntry } from './entry.ts';
 import {
   BLOCK_BYTES,
   BLOCK_ENTRIES,
@@ -61,13 +61,15 @@ export class Run {
   }
 
   async last(digest: Digest): Promise<Entry | undefined> {
-    const [entry] = await this.#entries(digest, (await this.#countBefore(wordsOf(digest, AFTER_ALL))) - 1, 1);
+    const target = writeEntry(new Uint32Array(ENTRY_WORDS), digest, AFTER_ALL);
+    const [entry] = await this.#entries(target, (await this.#countBefore(target)) - 1, 1);
     return entry;
   }
 
   /** Returns the first entries of a key from an offset on. */
   async from(digest: Digest, offset: Offset, countMax: number): Promise<Entry[]> {
-    return this.#entries(digest, await this.#countBefore(wordsOf(digest, { offset, isTombstone: false })), countMax);
+    const target = writeEntry(new Uint32Array(ENTRY_WORDS), digest, { offset, isTombstone: false });
+    return this.#entries(target, await this.#countBefore(target), countMax);
   }
 
   /** Closes the file unless it is being read. The next read opens it again. */
@@ -78,7 +80,7 @@ export class Run {
     await (await file).close();
   }
 
-  async #countBefore(target: readonly number[]): Promise<number> {
+  async #countBefore(target: Uint32Array): Promise<number> {
     let [block, before] = [0, 0];
     for (const { firstBlock, count } of this.#levels) {
       const words = await this.#block(firstBlock + block);
@@ -91,13 +93,14 @@ export class Run {
     return before;
   }
 
-  async #entries(digest: Digest, first: number, countMax: number): Promise<Entry[]> {
+  /** Returns the entries from an index on, as far as they have the digest of `target`. */
+  async #entries(target: Uint32Array, first: number, countMax: number): Promise<Entry[]> {
     const entries: Entry[] = [];
     let words: Uint32Array | undefined;
     for (let index = first; index >= 0 && index < this.footer.count && entries.length < countMax; index++) {
       const at = (index % BLOCK_ENTRIES) * ENTRY_WORDS;
       if (words === undefined || at === 0) words = await this.#block(Math.floor(index / BLOCK_ENTRIES));
-      if (compareWords(words, at, digest, 0, DIGEST_WORDS) !== 0) break;
+      if (compareWords(words, at, target, 0, DIGEST_WORDS) !== 0) break;
       entries.push(entryAt(words, at));
     }
     return entries;

@@ -15,7 +15,7 @@ export const READS_MAX = 1_000;
 /** Records of the histories in one response. */
 const PAGE_COUNT_MAX = 10_000;
 const RESPONSE_BYTES_MAX = 2 * 1024 * 1024;
-/** A client waits three seconds for a call. */
+/** A client waits three seconds for a response. */
 const ANSWER_MS_MAX = 2_000;
 /** After this time, a response has the records that are read. */
 const READING_MS_MAX = 500;

@@ -1,6 +1,13 @@
 import { ByteReader, type Offset } from '@moldau/base';
 import type { KeyRecord } from '@moldau/proto';
-import { type BatchHeader, batchEndOffset, isAppendTime, readRecord, walkRecords } from '@moldau/records';
+import {
+  type BatchHeader,
+  batchEndOffset,
+  boundedTimestamp,
+  isAppendTime,
+  RecordCursor,
+  readRecord,
+} from '@moldau/records';
 import type { BrokerView, Partition } from '../broker-view.ts';
 import { visitBatches } from '../stored-batches.ts';
 
@@ -9,6 +16,8 @@ const NEAR_OFFSETS = 256;
 const NEAR_BYTES = 256 * 1024;
 /** What a record adds to a response beyond its own bytes. */
 const OVERHEAD_BYTES = 32;
+/** About a millisecond. */
+const RECORDS_PER_STEP = 1_000;
 
 /** The bytes that a response may still get. A record may exceed them. */
 export interface Room {
@@ -34,24 +43,23 @@ export async function recordsAt(
   const passTo = (offset: Offset): void => {
     while (room.bytes > 0 && next() < offset) records.set(next(), null);
   };
-  const take = (plain: Uint8Array, header: BatchHeader): Generator<void, void> =>
-    walkRecords(plain, header, ({ offsetDelta, start, end, timestampMs }) => {
-      const offset = header.baseOffset + offsetDelta;
+  function* take(plain: Uint8Array, header: BatchHeader): Generator<void, void> {
+    const cursor = new RecordCursor(plain);
+    const gapCount = header.lastOffsetDelta + 1 - header.recordCount;
+    for (let index = 0; index < header.recordCount && room.bytes > 0 && next() < batchEndOffset(header); index++) {
+      const skipped = Math.max(0, next() - header.baseOffset - gapCount - index);
+      cursor.skipRecords(skipped);
+      index += skipped;
+      cursor.nextRecord();
+      const offset = header.baseOffset + cursor.offsetDelta;
       passTo(offset);
-      if (room.bytes <= 0) return false;
-      if (offset < next()) return true;
+      if (offset < next()) continue;
       // The bytes are only lent.
-      const { value, headers } = readRecord(new ByteReader(new Uint8Array(plain.subarray(start, end))));
-      records.set(offset, {
-        offset,
-        leaderEpoch: header.leaderEpoch,
-        timestampMs: isAppendTime(header) ? header.maxTimestamp : timestampMs,
-        value: value ?? new Uint8Array(0),
-        headers: headers.map((each) => ({ name: each.name, value: each.value ?? undefined })),
-      });
-      room.bytes -= end - start + OVERHEAD_BYTES;
-      return next() < batchEndOffset(header);
-    });
+      records.set(offset, keyRecordOf(new Uint8Array(plain.subarray(cursor.start, cursor.end)), header));
+      room.bytes -= cursor.end - cursor.start + OVERHEAD_BYTES;
+      if (records.size % RECORDS_PER_STEP === 0) yield;
+    }
+  }
   while (room.bytes > 0 && next() < Infinity && (records.size === 0 || broker.clock.nowMs() < deadlineMs)) {
     const from = next();
     const maxBytes = (offsets[records.size + 1] ?? Infinity) - from <= NEAR_OFFSETS ? NEAR_BYTES : 1;
@@ -62,4 +70,15 @@ export async function recordsAt(
     passTo(Math.max(end, from + 1));
   }
   return records;
+}
+
+function keyRecordOf(bytes: Uint8Array, header: BatchHeader): KeyRecord {
+  const { offsetDelta, timestampDelta, value, headers } = readRecord(new ByteReader(bytes));
+  return {
+    offset: header.baseOffset + offsetDelta,
+    leaderEpoch: header.leaderEpoch,
+    timestampMs: isAppendTime(header) ? header.maxTimestamp : boundedTimestamp(header.baseTimestamp + timestampDelta),
+    value: value ?? new Uint8Array(0),
+    headers: headers.map((each) => ({ name: each.name, value: each.value ?? undefined })),
+  };
 }

@@ -8594,25 +8594,32 @@ export const FoundJob: MessageCodec<FoundJob> = messageCodec<FoundJob>({
 export interface ReadKeysRequest {
   /** At most 1,000. */
   readonly reads: readonly KeyRead[];
+  /** Unique among the requests of the stream that have no response yet. */
+  readonly correlation: number;
 }
 export const ReadKeysRequest: MessageCodec<ReadKeysRequest> = messageCodec<ReadKeysRequest>({
-  empty: () => ({ reads: [] }),
+  empty: () => ({ reads: [], correlation: 0 }),
   write(w, m) {
     for (const item of m.reads) writeNested(w, 10, KeyRead, item);
+    if (m.correlation !== 0) w.uint32(16).uint32(m.correlation);
   },
   read(r, end) {
     const reads: KeyRead[] = [];
+    let correlation: number = 0;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
         case 10:
           reads.push(readNested(r, KeyRead));
           break;
+        case 16:
+          correlation = r.uint32();
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { reads };
+    return { reads, correlation };
   },
 });
 
@@ -8677,25 +8684,31 @@ export const KeyRead: MessageCodec<KeyRead> = messageCodec<KeyRead>({
 export interface ReadKeysResponse {
   /** In the order of the reads. */
   readonly results: readonly KeyReadResult[];
+  readonly correlation: number;
 }
 export const ReadKeysResponse: MessageCodec<ReadKeysResponse> = messageCodec<ReadKeysResponse>({
-  empty: () => ({ results: [] }),
+  empty: () => ({ results: [], correlation: 0 }),
   write(w, m) {
     for (const item of m.results) writeNested(w, 10, KeyReadResult, item);
+    if (m.correlation !== 0) w.uint32(16).uint32(m.correlation);
   },
   read(r, end) {
     const results: KeyReadResult[] = [];
+    let correlation: number = 0;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
         case 10:
           results.push(readNested(r, KeyReadResult));
           break;
+        case 16:
+          correlation = r.uint32();
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { results };
+    return { results, correlation };
   },
 });
 
@@ -8713,7 +8726,7 @@ export interface KeyReadResult {
   readonly hasMore: boolean;
   /** `after_version` is not in the key's history: a tombstone has erased it, or the log has lost it. */
   readonly isUnknownVersion: boolean;
-  /** All writes that were acknowledged before the call lie below this offset. */
+  /** All writes that were acknowledged before the read lie below this offset. */
   readonly highWatermark: number;
   /** The topic's config: none, last or history. */
   readonly keyIndex: string;
@@ -12263,10 +12276,13 @@ export const BackupApiService: {
 };
 
 export const KeyApiService: {
-  /** Sent to the leaders of the partitions. Each read sees all writes that were acknowledged before the call. */
-  readonly readKeys: UnaryMethod<ReadKeysRequest, ReadKeysResponse>;
+  /**
+   * Sent to the leaders of the partitions. Each read sees all writes that were acknowledged before it was sent. The
+   * broker responds to the requests in any order.
+   */
+  readonly readKeys: StreamMethod<ReadKeysRequest, ReadKeysResponse>;
 } = {
-  readKeys: { kind: 'unary', path: '/moldau.api.v1.KeyApi/ReadKeys', request: ReadKeysRequest, response: ReadKeysResponse },
+  readKeys: { kind: 'stream', path: '/moldau.api.v1.KeyApi/ReadKeys', request: ReadKeysRequest, response: ReadKeysResponse },
 };
 
 export const MirrorApiService: {

@@ -83,7 +83,16 @@ export class KeyAccess {
         await this.indexOf(topic, key, deadline);
         continue;
       }
-      const outcome = await this.#send(append, deadline);
+      let outcome: AppendResult | MoldauError;
+      const sending = this.#send(append);
+      try {
+        outcome = await deadline.wait(sending, 'no answer');
+      } catch (cause) {
+        throw appendUnknown(deadline.signal?.aborted ? 'the call was aborted' : 'it has no answer yet', {
+          topic,
+          cause,
+        });
+      }
       if (!(outcome instanceof MoldauError)) return outcome;
       // After these two, no attempt was written.
       const mayRepeat =
@@ -92,7 +101,7 @@ export class KeyAccess {
     }
   }
 
-  async #send(append: Append, deadline: Deadline): Promise<AppendResult | MoldauError> {
+  #send(append: Append): Promise<AppendResult | MoldauError> {
     const { topic, ifVersion, records } = append;
     const sent = { topic, ifVersion, recordCount: records.length, endsInTombstone: records.at(-1)?.value === null };
     const outcome = Promise.withResolvers<AppendResult | MoldauError>();
@@ -101,11 +110,7 @@ export class KeyAccess {
       resolve: (first, judged) => outcome.resolve(outcomeOfAppend(sent, first, judged)),
       reject: outcome.resolve,
     });
-    try {
-      return await deadline.wait(outcome.promise, 'no answer');
-    } catch (cause) {
-      throw appendUnknown(deadline.signal?.aborted ? 'the call was aborted' : 'it has no answer yet', { topic, cause });
-    }
+    return outcome.promise;
   }
 
   #newProducer(): Producer {

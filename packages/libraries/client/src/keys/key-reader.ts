@@ -45,7 +45,7 @@ export class KeyReader {
   constructor(source: ClientParts, closed: AbortSignalLike) {
     this.#source = source;
     this.#closed = closed;
-    this.#shared = new SharedReads(source.ports.timers);
+    this.#shared = new SharedReads(source.ports);
   }
 
   /** Returns the `key.index` of a topic, if the current cluster has told it. */

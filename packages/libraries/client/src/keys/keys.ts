@@ -103,11 +103,10 @@ export class Keys<Key = Uint8Array, Value = Uint8Array, ReadValue = Value> {
     const ifVersion = checkedVersion('ifVersion', options.ifVersion);
     if (!Array.isArray(values) || values.length === 0)
       throw this.#invalid('values must be a list with at least one value: write append(key, [value], { ifVersion })');
-    // Both are encoded before the call returns, because the caller may reuse its buffers.
-    const [bytes, records] = await Promise.all([
-      this.#encodeKey(key, deadline),
-      this.#encodeValues(values, options, deadline),
-    ]);
+    // All are encoded before the call returns, because the caller may reuse its buffers.
+    const encoded = this.#encode([{ key, value: null }, ...recordsOf(values, options)], deadline);
+    const [first, ...records] = encoded instanceof Promise ? await encoded : encoded;
+    const bytes = this.#keyOf(first, key);
     return await this.#access.append({ topic: this.#topic.name, key: bytes, records, ifVersion }, deadline);
   }
 
@@ -150,7 +149,7 @@ export class Keys<Key = Uint8Array, Value = Uint8Array, ReadValue = Value> {
       if (state !== undefined) {
         const values = await deadline.wait(this.#decide(decide, state), 'the function of update has not ended');
         if (values.length === 0) return null;
-        const records = await this.#encodeValues(values, options, deadline);
+        const records = await this.#encode(recordsOf(values, options), deadline);
         const appended = this.#access.append({ topic, key, records, ifVersion: state.version }, deadline);
         const result = await unlessError('CONFLICT', appended);
         if (result !== undefined) return result;
@@ -231,28 +230,28 @@ export class Keys<Key = Uint8Array, Value = Uint8Array, ReadValue = Value> {
   }
 
   async #encodeKey(key: Key, deadline: Deadline): Promise<Uint8Array> {
-    const encoded = await this.#encode({ key, value: null }, deadline);
-    if (encoded.key === null) throw this.#invalid(`the key must not be ${kindOf(key)}`);
-    return encoded.key;
+    const [encoded] = await this.#encode([{ key, value: null }], deadline);
+    return this.#keyOf(encoded, key);
   }
 
-  #encodeValues(
-    values: readonly (Value | null)[],
-    { headers }: UpdateOptions,
-    deadline: Deadline,
-  ): Promise<RecordData[]> {
-    return Promise.all(Array.from(values, (value) => this.#encode({ value, headers }, deadline)));
+  #keyOf(encoded: RecordData | undefined, given: Key): Uint8Array {
+    if (encoded?.key) return encoded.key;
+    throw this.#invalid(`the key must not be ${kindOf(given)}`);
   }
 
-  async #encode(record: ProducerRecord<Key, Value>, deadline: Deadline): Promise<RecordData> {
-    const { registrations } = this.#access.context;
-    const { data, pending } = withOwnBytes(encodeTypedRecord(this.#topic, record, { registrations, nowMs: 0 }));
-    if (data.headers.some(({ name }) => name === IF_VERSION))
+  /** Returns a promise only if a schema or the registry needs time. */
+  #encode(records: readonly ProducerRecord<Key, Value>[], deadline: Deadline): RecordData[] | Promise<RecordData[]> {
+    const of = { registrations: this.#access.context.registrations, nowMs: 0 };
+    const encoded = records.map((record) => withOwnBytes(encodeTypedRecord(this.#topic, record, of)));
+    if (encoded.some(({ data }) => data.headers.some(({ name }) => name === IF_VERSION)))
       throw this.#invalid(`the client sets the header ${IF_VERSION} itself: leave it out`);
-    if (pending === undefined) return data;
-    const fields = await deadline.wait(pending, 'the schema or the registry has not answered');
-    if (fields instanceof MoldauError) throw fields;
-    return { ...data, ...fields };
+    if (encoded.every(({ pending }) => pending === undefined)) return encoded.map(({ data }) => data);
+    const completed = encoded.map(async ({ data, pending }) => {
+      const fields = await pending;
+      if (fields instanceof MoldauError) throw fields;
+      return { ...data, ...fields };
+    });
+    return deadline.wait(Promise.all(completed), 'the schema or the registry has not answered');
   }
 
   async #decode(record: KeyRecord, partition: number): Promise<StoredRecord<ReadValue>> {
@@ -276,6 +275,14 @@ export class Keys<Key = Uint8Array, Value = Uint8Array, ReadValue = Value> {
     const topic = this.#topic.name;
     return new MoldauError('INVALID_ARGUMENT', `topic ${topic}: ${problem}`, { topic });
   }
+}
+
+function recordsOf<Value>(
+  values: readonly (Value | null)[],
+  { headers }: UpdateOptions,
+): ProducerRecord<never, Value>[] {
+  // Unlike `map`, a spread turns the holes of a list into values, which are then refused.
+  return [...values].map((value) => ({ value, headers }));
 }
 
 function lastVersion(records: readonly KeyRecord[]): string | undefined {

@@ -1,56 +1,52 @@
-import type { RpcChannel, Timers } from '@moldau/base';
-import { KeyApiService, type KeyRead, type KeyReadResult } from '@moldau/proto';
+import { getOrCreate, type RpcChannel } from '@moldau/base';
+import type { KeyRead, KeyReadResult } from '@moldau/proto';
+import type { LibraryPorts } from '../core/ports/ports.ts';
+import { ReadStream } from './read-stream.ts';
 
-/** The most reads that a broker takes in one call. */
+/** The most reads that a broker takes in one request. */
 const READS_MAX = 1_000;
-/** Size of the keys at which a call is full. It keeps requests far below the limit of a message. */
+/** Size of the keys at which a request is full. It keeps requests far below the limit of a message. */
 const KEY_BYTES_MAX = 512 * 1024;
 
-interface Call {
+interface Request {
   readonly reads: KeyRead[];
   keyBytes: number;
   readonly results: PromiseWithResolvers<readonly KeyReadResult[]>;
 }
 
 /**
- * Lets the reads of one turn of the event loop share a call to their broker. A read never joins a call that has left, whose
- * answer could be older than the read. While no call is under way, one leaves as soon as the calling code has returned.
+ * Lets the reads of one turn of the event loop share a request to their broker. A read never joins a request that has left,
+ * whose answer could be older than the read. While none is under way, one leaves as soon as the calling code has returned.
  */
 export class SharedReads {
-  readonly #timers: Timers;
-  /** The calls that still take reads, by address. */
-  readonly #gathering = new Map<string, Call>();
-  #sentCount = 0;
+  readonly #ports: Pick<LibraryPorts, 'clock' | 'timers'>;
+  /** The requests that still take reads. */
+  readonly #gathering = new Map<RpcChannel, Request>();
+  readonly #streams = new Map<RpcChannel, ReadStream>();
 
-  constructor(timers: Timers) {
-    this.#timers = timers;
+  constructor(ports: Pick<LibraryPorts, 'clock' | 'timers'>) {
+    this.#ports = ports;
   }
 
-  /** Returns a list with the result, which is empty if the response lacks it. @throws RpcError, RequestError */
+  /** Returns a list with the result, which is empty if the response lacks it. @throws RpcError */
   async read(channel: RpcChannel, read: KeyRead, timeoutMs: number): Promise<KeyReadResult[]> {
-    const call = this.#gathering.get(channel.address) ?? this.#begin(channel, timeoutMs);
-    const index = call.reads.push(read) - 1;
-    call.keyBytes += read.key?.length ?? 0;
-    if (call.reads.length === READS_MAX || call.keyBytes >= KEY_BYTES_MAX) this.#gathering.delete(channel.address);
-    return (await call.results.promise).slice(index, index + 1);
+    const request = this.#gathering.get(channel) ?? this.#begin(channel, timeoutMs);
+    const index = request.reads.push(read) - 1;
+    request.keyBytes += read.key?.length ?? 0;
+    if (request.reads.length === READS_MAX || request.keyBytes >= KEY_BYTES_MAX) this.#gathering.delete(channel);
+    return (await request.results.promise).slice(index, index + 1);
   }
 
-  #begin(channel: RpcChannel, timeoutMs: number): Call {
-    const call: Call = { reads: [], keyBytes: 0, results: Promise.withResolvers() };
-    this.#gathering.set(channel.address, call);
-    const send = (): void => void this.#send(channel, call, timeoutMs).then(call.results.resolve, call.results.reject);
-    if (this.#sentCount === 0) queueMicrotask(send);
-    else this.#timers.endOfTurn(send);
-    return call;
-  }
-
-  async #send(channel: RpcChannel, call: Call, timeoutMs: number): Promise<readonly KeyReadResult[]> {
-    if (this.#gathering.get(channel.address) === call) this.#gathering.delete(channel.address);
-    this.#sentCount++;
-    try {
-      return (await channel.call(KeyApiService.readKeys, { reads: call.reads }, { timeoutMs })).results;
-    } finally {
-      this.#sentCount--;
-    }
+  #begin(channel: RpcChannel, timeoutMs: number): Request {
+    const request: Request = { reads: [], keyBytes: 0, results: Promise.withResolvers() };
+    this.#gathering.set(channel, request);
+    const send = (): void => {
+      if (this.#gathering.get(channel) === request) this.#gathering.delete(channel);
+      const open = (): ReadStream => new ReadStream(this.#ports, channel, () => this.#streams.delete(channel));
+      request.results.resolve(getOrCreate(this.#streams, channel, open).ask(request.reads, timeoutMs));
+    };
+    if (this.#streams.get(channel)?.isBusy) this.#ports.timers.endOfTurn(send);
+    else queueMicrotask(send);
+    return request;
   }
 }

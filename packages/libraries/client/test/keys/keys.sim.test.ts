@@ -154,7 +154,7 @@ test('keys: a history comes in pages, and ends with a conflict if a tombstone co
       records: each.records.slice(0, 2),
       hasMore: each.records.length > 2,
     }));
-    return { results: paged };
+    return { ...response, results: paged };
   };
   expect(await valuesOf(keys, 'k')).toEqual([...'abcde']);
   const history = keys.history('k');
@@ -236,12 +236,11 @@ test('keys: no condition is sent to a topic without an index, to an older cluste
   const refusal = (call: Promise<unknown>) => call.catch(({ code, message }: MoldauError) => `${code}: ${message}`);
   expect(await refusal(keys.append('k', ['a'], NEW))).toMatch(/^INVALID_REQUEST: .*keyIndex/);
   expect(await codeOf(keys.get('k'))).toBe('INVALID_REQUEST');
-  const ofLevel18 = ({ results }: ReadKeysResponse) => ({
+  const ofLevel18 = ({ correlation, results }: ReadKeysResponse) => ({
+    correlation,
     results: results.map((each) => ({ ...each, errorCode: errorNumber('UNSUPPORTED_VERSION') })),
   });
-  const ofOldBroker = (): never => {
-    throw new RpcError({ code: 'unimplemented', message: 'no such method' });
-  };
+  const ofOldBroker = () => new RpcError({ code: 'unimplemented', message: 'no such method' });
   for (const answer of [ofLevel18, ofOldBroker]) {
     app.wire.onResponse = (method, response) => (method === 'ReadKeys' ? answer(response) : response);
     for (const call of [() => keys.get('k'), () => keys.append('k', ['a'], NEW), () => keys.update('k', () => ['a'])])

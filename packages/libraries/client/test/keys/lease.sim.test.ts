@@ -69,7 +69,8 @@ test('lease: a holder that hears nothing stops before the next one begins', asyn
     stoppedMs = scene.nowMs;
   });
   deaf.wire.onResponse = (method) => {
-    if (method !== 'Produce') throw new RpcError({ code: 'broken', message: 'the response is lost' });
+    const isStream = method === 'Produce' || method === 'ReadKeys';
+    if (!isStream) throw new RpcError({ code: 'broken', message: 'the response is lost' });
   };
   expect((await hold(scene, other).began).atMs).toBeGreaterThan(stoppedMs);
   expect(await first.outcome).toBe('LEASE_LOST');

@@ -1,4 +1,4 @@
-import { type Ports, present, type Rpc, type RpcChannel } from '@moldau/base';
+import { type Ports, present, type Rpc, type RpcChannel, RpcError } from '@moldau/base';
 import { bootstrapBrokers, bootstrapKafka, clientMachine, GroupWorld, type Machine, sleep } from '@moldau/sim';
 import { beforeAll, test } from 'vitest';
 import { type Admin, Client, type DeclaredTopic, defineTopic, string } from '../../src/index.ts';
@@ -6,7 +6,7 @@ import { warningsInto } from './outcomes.ts';
 
 /** What happens to the messages that brokers send to one client. A change applies to the next message. */
 interface Wire {
-  /** Returns the message that arrives. Undefined loses a message of a stream, with its connection. It may throw for a call. */
+  /** Returns the message that arrives. Undefined loses a message of a stream, with its connection, and an RpcError ends it. */
   onResponse: (method: string, response: never) => unknown;
   readonly requests: { readonly method: string; readonly request: unknown }[];
 }
@@ -129,18 +129,24 @@ function tapped(rpc: Rpc, wire: Wire): Rpc {
       return wire.onResponse(nameOf(method), response as never) as typeof response;
     },
     open(method, events) {
-      wire.requests.push({ method: nameOf(method), request: undefined });
       let isLost = false;
       const stream = channel.open(method, {
         onReady: () => events.onReady(),
         onClose: (reason) => events.onClose(reason),
         onMessage(message, memory) {
-          const passed = isLost ? undefined : wire.onResponse(nameOf(method), message as never);
-          isLost = passed === undefined;
-          if (isLost) stream.close({ code: 'broken', message: 'the response is lost' });
+          if (isLost) return;
+          const lost = new RpcError({ code: 'broken', message: 'the response is lost' });
+          const passed = wire.onResponse(nameOf(method), message as never) ?? lost;
+          isLost = passed instanceof RpcError;
+          if (passed instanceof RpcError) stream.close(passed);
           else events.onMessage(passed as typeof message, memory);
         },
       });
+      const send = stream.send.bind(stream);
+      stream.send = (request, sent) => {
+        wire.requests.push({ method: nameOf(method), request });
+        return send(request, sent);
+      };
       return stream;
     },
   });

@@ -500,7 +500,7 @@ export const GRPC_PROBES: readonly Probe[] = [
   [
     'ReadKeys',
     ({ world, topicId }) =>
-      world.call(KeyApiService.readKeys, { reads: [KeyRead.create({ topicId, leaderEpoch: -1 })] }),
+      world.stream(KeyApiService.readKeys, { reads: [KeyRead.create({ topicId, leaderEpoch: -1 })] }),
   ],
   ['SummarizeReplica', ({ world, topicId }) => world.call(ReplicaApiService.summarizeReplica, { topicId })],
   ['DescribeReplicaCopy', ({ world, topicId }) => world.call(ReplicaApiService.describeReplicaCopy, { topicId })],
