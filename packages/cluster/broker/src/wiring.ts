@@ -402,6 +402,7 @@ function wireReplicas(
     placesFor: (replica) => cordons.placesFor(replica),
     lost: (replica) => later().moves.replicaLost(replica),
     opened: (partition) => later().keys.open(partition),
+    moved: (partition) => later().keys.follow(partition),
     closed: (partition) => later().keys.forget(partition),
     follows: (partition) => later().client.follow(partition),
     unfollows: (partition) => later().client.unfollow(partition),

@@ -65,7 +65,7 @@ export class Keys {
     this.follow(partition);
   }
 
-  /** Called when the log of a replica has changed. */
+  /** Called when the log of a replica has grown, or has moved to another disk. */
   follow(partition: Partition): void {
     if (this.#indexes.has(partition)) this.#indexOf(partition).follow();
   }

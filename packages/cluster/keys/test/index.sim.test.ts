@@ -1,4 +1,5 @@
 import { present } from '@moldau/base';
+import { ApiService } from '@moldau/proto';
 import { SimRandom } from '@moldau/sim-host';
 import { sampled } from '@moldau/sim-host/test-tier';
 import { describe, expect, test } from 'vitest';
@@ -130,6 +131,19 @@ describe('index of keys', () => {
     end();
     await world.run(10_000);
     expect(world.runs(1)).toHaveLength(1);
+  });
+
+  test('follows its log to another disk, and is not built again', async () => {
+    const world = await KeyWorld.of('last', { broker: { ...SMALL_RUNS, logDirectories: ['/data/one', '/data/two'] } });
+    await world.write(...writesOf(40));
+    await world.run(2_000);
+    const path = present(world.runs(1)[0], 'a run').path.startsWith('/data/one') ? '/data/two' : '/data/one';
+    const channel = world.client.rpc.connect('broker-1:19100', { purpose: 'client', clientId: 'test' });
+    const moves = [{ topic: 'accounts', partition: 0, path }];
+    await world.settle(channel.call(ApiService.alterReplicaLogDirs, { moves }, { timeoutMs: 5_000 }));
+    await world.run(10_000);
+    expect(world.runs(1).map((run) => run.path.startsWith(path))).toEqual([true]);
+    expect(valuesOf(await world.read({ key: 'k7' }))).toEqual(['1']);
   });
 
   test('goes with its replica', async () => {

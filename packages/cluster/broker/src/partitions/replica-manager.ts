@@ -65,6 +65,8 @@ export interface ReplicaManagerEvents {
   lost(replica: ReplicaId): void;
   /** A replica has its log, and no role yet. */
   opened(partition: Partition): void;
+  /** The log of a replica has changed its directory. */
+  moved(partition: Partition): void;
   /** A replica is deleted, offline, or about to be replaced with its new copy. */
   closed(partition: Partition): void;
   /** The partition follows a leader in a leader epoch that it may not have followed before. */
@@ -145,6 +147,7 @@ export class ReplicaManager {
   moved({ topicId, partition }: ReplicaId, { source, target }: Record<'source' | 'target', LogDirectory>): void {
     const hosted = this.#hosted.get(topicId)?.get(partition);
     if (hosted?.directory === source) this.#assign(hosted, target);
+    if (hosted?.partition !== undefined) this.#events.moved(hosted.partition);
   }
 
   byLog(log: PartitionLog): Partition | undefined {
