@@ -35,6 +35,26 @@ describe('conditional append', () => {
     expect(histories.map(valuesOf)).toEqual([['1', '2', '3'], ['1', '2'], ['1'], ['again']]);
   });
 
+  test('of two appends that wait for the disk with the same version, one conflicts', async () => {
+    const world = await KeyWorld.of('last', { broker: { keyRunRecordsMax: 1 } });
+    await world.write(['a', '1']);
+    await world.run(2_000);
+    const resume = world.node(world.leader).disk.hang({ path: present(world.runs(world.leader)[0], 'a run').path });
+    const sent = [8, 9].map((producerId) => {
+      const producer = world.producer(world.leader);
+      const first = { producerId, producerEpoch: 0, baseSequence: 0 };
+      const batch = world.batch([['a', `of ${producerId}`, '0@0']], { producer: first });
+      return { producer, correlation: producer.send(world.topicId, batch) };
+    });
+    await world.run(50);
+    expect(sent.map(({ producer }) => producer.results.size)).toEqual([0, 0]);
+    resume();
+    const conflicts: number[] = [];
+    for (const { producer, correlation } of sent)
+      conflicts.push(...((await producer.answer(correlation)).verdicts?.conflicts ?? []));
+    expect(conflicts).toEqual([0]);
+  });
+
   test('consumers get the other headers, and not the condition', async () => {
     const world = await KeyWorld.of('last');
     await world.write(['a', '1', 'none'], ['a', '2', 'none'], ['b', '3']);
