@@ -1269,6 +1269,9 @@ importers:
       '@moldau/harness':
         specifier: workspace:*
         version: link:../harness
+      '@moldau/history':
+        specifier: workspace:*
+        version: link:../history
       '@moldau/host':
         specifier: workspace:*
         version: link:../../foundation/host
@@ -1353,7 +1356,14 @@ importers:
         specifier: workspace:*
         version: link:../../tools/local-cluster
 
-  packages/verification/history: {}
+  packages/verification/history:
+    dependencies:
+      '@moldau/base':
+        specifier: workspace:*
+        version: link:../../foundation/base
+      '@moldau/client':
+        specifier: workspace:*
+        version: link:../../libraries/client
 
   packages/verification/sim:
     dependencies:

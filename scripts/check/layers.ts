@@ -63,7 +63,7 @@ export const NON_DETERMINISTIC: readonly string[] = [
 
 export const LAYERS: Readonly<Record<string, Layer>> = {
   base: { workspace: [], npm: ['lru-cache'] },
-  history: { workspace: [], npm: [] },
+  history: { workspace: ['base', 'client'], npm: [] },
   s3: { workspace: ['base', 'host'], npm: ['@aws-sdk/client-s3', '@aws-sdk/credential-providers'] },
   shapes: { workspace: ['base'], npm: ['zod'] },
   proto: { workspace: ['base'], npm: ['protobufjs'] },
@@ -211,6 +211,7 @@ export const LAYERS: Readonly<Record<string, Layer>> = {
       'testing',
       'cli',
       'harness',
+      'history',
     ],
     npm: ['@grpc/grpc-js', 'playwright-core'],
     tests: ['broker', 'metadata', 'object-storage'],
