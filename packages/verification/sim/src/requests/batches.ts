@@ -1,8 +1,9 @@
 import { concatBytes, crc32c, pureChecksum, utf8Encode } from '@moldau/base';
-import { BatchBuilder, markerBatch, withRecords } from '@moldau/records';
+import { keyInPartition } from '@moldau/history';
+import { BatchBuilder, IF_VERSION, markerBatch, NO_VERSION, VERSION_OF_PREVIOUS, withRecords } from '@moldau/records';
 import type { SimRandom } from '@moldau/sim-host';
-import { boundaryInteger, clamp, oneOf } from './boundaries.ts';
-import type { Facts } from './facts.ts';
+import { boundaryInteger, boundaryText, clamp, oneOf } from './boundaries.ts';
+import { type Facts, SHARED_PARTITIONS } from './facts.ts';
 
 export const RECORDS_PER_BATCH = 2;
 
@@ -35,13 +36,38 @@ export function drawBatch(random: SimRandom, facts: Facts, wallMs: number): Uint
   });
   for (let count = 0; count < RECORDS_PER_BATCH; count++) {
     const key = random.chance(0.02) ? null : utf8Encode(oneOf(random, ['', 'a', 'b']));
-    builder.append({ key, value: random.chance(0.1) ? null : random.bytes(8), headers: [] }, Math.floor(wallMs));
+    const value = random.chance(0.1) ? null : random.bytes(8);
+    const isConditional = facts.hasConditions && random.chance(0.8);
+    const headers = isConditional ? [{ name: IF_VERSION, value: utf8Encode(drawVersion(random, facts)) }] : [];
+    builder.append(
+      { key: facts.hasConditions && key ? drawKey(random, facts) : key, value, headers },
+      Math.floor(wallMs),
+    );
   }
   const batch = builder.finish(pureChecksum);
   if (random.chance(0.8)) return batch;
   if (random.chance(0.1)) return concatBytes([batch, batch]);
   if (random.chance(0.1)) return withRecords(batch, random.bytes(oneOf(random, [0, 1, 30])), undefined, pureChecksum);
   return withBoundary(random, batch);
+}
+
+/** Returns one of two keys of the partition. */
+export function drawKey(random: SimRandom, { partition }: Facts): Uint8Array {
+  return utf8Encode(keyInPartition(oneOf(random, ['a', 'b']), { partition, partitionCount: SHARED_PARTITIONS }));
+}
+
+/** Returns a version near the last batch, a word that stands for one, or a text at a boundary. */
+export function drawVersion(random: SimRandom, { offset, leaderEpoch }: Facts): string {
+  const near = offset + oneOf(random, [0, 1]);
+  if (random.chance(0.05)) return `${boundaryInteger(random, near)}@${boundaryInteger(random, leaderEpoch)}`;
+  if (random.chance(0.05)) return boundaryText(random, NO_VERSION);
+  return oneOf(random, [
+    `${near}@${leaderEpoch}`,
+    `${near}@${leaderEpoch}`,
+    `${near}`,
+    NO_VERSION,
+    VERSION_OF_PREVIOUS,
+  ]);
 }
 
 /** Returns what a mirror appends: a batch or a marker at the offset of the facts. */

@@ -8,6 +8,10 @@ import { isMessage, type Message } from './shape.ts';
 
 /** Topics that the stories share. They are created again whenever they are missing. */
 export const SHARED_TOPICS: readonly string[] = [0, 1, 2, 3].map((number) => `${NAME_PREFIX}${number}`);
+/** Further shared topics, with their `key.index`. */
+export const KEYED_TOPICS: ReadonlyMap<string, string> = new Map(
+  ['last', 'history'].map((kind) => [`${NAME_PREFIX}${kind}`, kind]),
+);
 export const SHARED_PARTITIONS = 2;
 /** Groups and transactional ids change after this many stories, since a story may leave one blocked for days. */
 const STORIES_PER_NAME = 6;
@@ -31,6 +35,8 @@ export interface Facts {
   assigned: readonly unknown[];
   transactionalId: string;
   isTransactional: boolean;
+  /** Whether most records have a condition. */
+  hasConditions: boolean;
   producerId: number;
   producerEpoch: number;
   sequence: number;
@@ -85,6 +91,7 @@ export function drawFacts(random: SimRandom, story: number, brokerIds: readonly 
     assigned: [],
     transactionalId: name,
     isTransactional: false,
+    hasConditions: false,
     producerId: -1,
     producerEpoch: -1,
     sequence: 0,

@@ -11,7 +11,7 @@ import {
 } from '@moldau/proto';
 import type { Connections } from './connections.ts';
 import type { Endpoint } from './endpoints.ts';
-import { type Facts, SHARED_PARTITIONS, SHARED_TOPICS } from './facts.ts';
+import { type Facts, KEYED_TOPICS, SHARED_PARTITIONS, SHARED_TOPICS } from './facts.ts';
 
 /** The listeners of a cluster. Requests go to no other address, whatever responses say. */
 export interface Listeners {
@@ -33,7 +33,7 @@ const NOT_COORDINATOR = errorNumber('NOT_COORDINATOR');
 
 const TO_CONTROLLER = /^(Controller|Quorum)\/|^Timeline\/(Write|List)|^Recovery\/(Install|List)/;
 const TO_LEADER =
-  /Produce|Fetch$|Share$|ShareAck|ListOffsets|LeaderEpoch|DeleteRecords|Markers|Mirrored|^Lag|RecordTimes|Jobs?$|ShareRecords|InPartition/;
+  /Produce|Fetch$|Share$|ShareAck|ListOffsets|LeaderEpoch|DeleteRecords|Markers|Mirrored|^Lag|RecordTimes|Jobs?$|ShareRecords|InPartition|ReadKeys/;
 const TO_SHARE_STATES = /^ShareCoordination\/\w+(ShareStates?|RateWindow)$/;
 const TO_TRANSACTIONS = /InitProducerId|ToTxn|EndTxn|Transactions?$/;
 const TO_GROUPS = /Group|Offset|^Heartbeat/;
@@ -91,12 +91,13 @@ export class Routes {
     if (known !== undefined) return known;
     const found = await this.#ask(asker, ApiService.metadata, MetadataRequest.create({ topics: [name] }));
     if (found?.topics[0]?.errorCode === 0) keep(this.#metadata, name, found);
-    else if (SHARED_TOPICS.includes(name)) {
+    else if (SHARED_TOPICS.includes(name) || KEYED_TOPICS.has(name)) {
+      const keyIndex = KEYED_TOPICS.get(name);
       const topic = NewTopic.create({
         name,
         partitions: SHARED_PARTITIONS,
         replicationFactor: this.#listeners.brokers.size,
-        configs: this.#configs,
+        configs: keyIndex === undefined ? this.#configs : new Map([['key.index', keyIndex]]),
       });
       await this.#ask(asker, ApiService.createTopics, { topics: [topic], validateOnly: false });
     }

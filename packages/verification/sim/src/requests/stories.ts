@@ -3,7 +3,7 @@ import { randomInteger } from '@moldau/base';
 import type { SimRandom } from '@moldau/sim-host';
 import { NAME_PREFIX, oneOf } from './boundaries.ts';
 import { ENDPOINTS, isTrusting } from './endpoints.ts';
-import type { Facts } from './facts.ts';
+import { type Facts, KEYED_TOPICS } from './facts.ts';
 import { drawConfig } from './settings.ts';
 
 /** The name of an endpoint, a pause in ms, or a change of the facts. */
@@ -25,6 +25,10 @@ const shareGroup: Step = (facts, random) => {
 const ownTopic: Step = (facts, random) => {
   facts.topic = `${NAME_PREFIX}brief-${random.uint32() % 8}`;
 };
+const keyedTopic: Step = (facts, random) => {
+  facts.topic = oneOf(random, [...KEYED_TOPICS.keys()]);
+  facts.hasConditions = true;
+};
 const configOf =
   (scope: 'topic' | 'group'): Step =>
   (facts, random) => {
@@ -44,6 +48,7 @@ const COMMITTED = 'OffsetFetch|Api/FetchOffsets';
 const DESCRIBE_GROUP = 'DescribeGroups|ConsumerGroupDescribe|Api/DescribeGroup|Api/DescribeGroups';
 const JOIN = 'JoinGroup|Api/JoinGroup';
 const BEAT = 'ConsumerGroupHeartbeat|Api/ConsumerGroupHeartbeat';
+const READ = 'KeyApi/ReadKeys';
 const OFFSETS = 'ListOffsets|Api/ListOffsets';
 const ALTER = 'IncrementalAlterConfigs|IncrementalAlterConfigs|AlterConfigs|Api/AlterConfigs|Controller/AlterConfigs';
 const DELETE_GROUP = 'DeleteGroups|Api/DeleteGroup';
@@ -90,6 +95,7 @@ const OF_APPLICATIONS: readonly (readonly Step[])[] = [
     config('group', 'errors.deadletterqueue.topic.name', 'dlq.any'), ALTER, newMember, 'ShareFetch', ...SHARE_ROUND, ...SHARE_STREAM],
   [ownTopic, configOf('topic'), everywhere('CreateTopics'), 20, ...USE_TOPIC, configOf('topic'), ALTER, ...USE_TOPIC,
     everywhere('CreatePartitions'), everywhere('DeleteTopics'), PRODUCE],
+  [keyedTopic, INIT, READ, PRODUCE, PRODUCE, READ, 'Api/Produce', READ, set({ sequence: 0 }), PRODUCE, READ, 'Fetch|Api/Fetch'],
   [ALTER, 'DescribeConfigs|Api/DescribeConfigs', ...USE_TOPIC, undo, ALTER, 'Api/AlterConfigs'],
 ];
 

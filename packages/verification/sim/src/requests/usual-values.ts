@@ -13,10 +13,10 @@ import {
 import { METADATA_VERSION, METADATA_VERSION_DEFAULT } from '@moldau/metadata';
 import { KeptShareState } from '@moldau/proto';
 import type { SimRandom } from '@moldau/sim-host';
-import { drawBatch, drawMirroredBatch } from './batches.ts';
+import { drawBatch, drawKey, drawMirroredBatch, drawVersion } from './batches.ts';
 import { clamp, cut, oneOf } from './boundaries.ts';
 import type { Endpoint } from './endpoints.ts';
-import { type Facts, SHARED_PARTITIONS } from './facts.ts';
+import { type Facts, KEYED_TOPICS, SHARED_PARTITIONS } from './facts.ts';
 import { isMessage, type Message, type Shape } from './shape.ts';
 
 export interface RequestContext {
@@ -94,6 +94,11 @@ const BY_NAMES: Readonly<Record<string, Usual>> = {
   'sessionEpoch shareSessionEpoch': (f) => f.sessionEpoch,
   subscribe: (f) => oneIf(!f.isSubscribed),
   credit: (f) => oneIf(f.isSubscribed),
+
+  // Reads by key.
+  'ReadKeys.key': (f, { random }) => (random.chance(0.1) ? null : drawKey(random, f)),
+  isHistory: (f, { random }) => KEYED_TOPICS.get(f.topic) === 'history' && random.chance(0.7),
+  afterVersion: (f, { random }) => (random.chance(0.7) ? '' : drawVersion(random, f)),
 
   // Groups.
   'groupId groupIds groups groupsNames key coordinatorKeys': (f) => f.groupId,

@@ -14,6 +14,7 @@ const DEEP = [
   'EndTxn',
   'TxnOffsetCommit',
   'ShareAcknowledge',
+  'KeyApi/ReadKeys',
   'MirrorApi/AppendMirrored',
   'Controller/AlterPartition',
   'Replication/Replicate',
