@@ -1,4 +1,6 @@
 /** `npm run sim`: runs simulation seeds on all cores, and prints how to reproduce a failure. */
+import { mkdirSync, writeFileSync } from 'node:fs';
+import path from 'node:path';
 import process from 'node:process';
 import { type Command, parseCommand, UsageError } from './command/arguments.ts';
 import { fixedShortfalls, furtherSeeds, SPECIAL_SEEDS_CI } from './command/ci-seeds.ts';
@@ -17,13 +19,14 @@ import { runJob } from './command/run-job.ts';
 import { serveJobs } from './command/worker.ts';
 import { addCoverage, type Coverage, emptyCoverage, shortfalls, sumsBelow } from './coverage.ts';
 import { emptyJobCoverage, JOB_SUMS_MIN } from './jobs/job-coverage.ts';
+import { emptyKeyCoverage, KEY_SUMS_MIN } from './mixed/keys/key-coverage.ts';
 import { emptyLossCoverage, LOSS_SUMS_MIN } from './mixed/losses/loss-coverage.ts';
-import { type Mix, mixWithAbsence, mixWithLoss, mixWithQueues } from './mixed/mix.ts';
+import { type Mix, mixWithAbsence, mixWithKeys, mixWithLoss, mixWithQueues } from './mixed/mix.ts';
 import { Pairs } from './mixed/pairs.ts';
 import { emptyQueueCoverage, QUEUE_SUMS_MIN } from './mixed/queues/queue-coverage.ts';
 import { FAULT_KINDS, mayDraw, TIERED_FAULT_KINDS } from './options.ts';
 import { Places } from './places.ts';
-import type { PartitionCounts } from './run-seed.ts';
+import type { PartitionCounts, SeedResult } from './run-seed.ts';
 import { emptyTierCoverage, TIER_SUMS_MIN } from './tiering.ts';
 
 const FRESH_SEED_END = 2 ** 31;
@@ -47,7 +50,8 @@ function jobOf(command: Command, seed: number): Job {
   return { seed, only, planted, isTiered, isMixed, hasUnits, hasJobs, isLasting, mix: mixOf(command, seed) };
 }
 
-function mixOf({ hasAbsences, hasLosses, hasQueues, mix }: Command, seed: number): Mix | undefined {
+function mixOf({ hasAbsences, hasLosses, hasQueues, hasKeys, mix }: Command, seed: number): Mix | undefined {
+  if (hasKeys) return mixWithKeys(seed);
   if (hasAbsences) return mixWithAbsence(seed);
   if (hasLosses) return mixWithLoss(seed);
   return hasQueues ? mixWithQueues(seed) : mix;
@@ -86,10 +90,18 @@ function* seedsOf(command: Command): Generator<Job> {
   for (const each of SPECIAL_SEEDS_CI) yield { ...each, only, planted };
 }
 
-async function runOne(job: Job, trace: boolean): Promise<boolean> {
+function writeHistory({ histories }: Command, { seed, keys }: SeedResult): void {
+  if (histories === undefined || keys === undefined) return;
+  mkdirSync(histories, { recursive: true });
+  writeFileSync(path.join(histories, `${seed}.json`), JSON.stringify(keys.operations));
+}
+
+async function runOne(command: Command): Promise<boolean> {
+  const job = jobOf(command, command.seedStart);
   let hasPassed = false;
   const onResult = (done: JobResult): void => {
-    if (trace) for (const line of done.result.events) say(line);
+    writeHistory(command, done.result);
+    if (command.trace) for (const line of done.result.events) say(line);
     say(describeFailure(done) + describeResult(done));
     hasPassed = done.result.failure === undefined;
   };
@@ -105,6 +117,7 @@ async function runMany(command: Command): Promise<boolean> {
   const jobs = { total: emptyJobCoverage(), count: 0 };
   const losses = { total: emptyLossCoverage(), count: 0 };
   const queues = { total: emptyQueueCoverage(), count: 0 };
+  const keys = { total: emptyKeyCoverage(), count: 0 };
   const pairs = new Pairs();
   const hasTiered = command.isTiered || command.kind === 'nightly';
   const kinds =
@@ -124,6 +137,11 @@ async function runMany(command: Command): Promise<boolean> {
     workers: command.workers,
     onResult: (done) => {
       const { failure, coverage, tierCoverage, lossCoverage, queueCoverage, isThin } = done.result;
+      writeHistory(command, done.result);
+      if (done.result.keys !== undefined) {
+        addCoverage(keys.total, done.result.keys.coverage);
+        keys.count++;
+      }
       if (queueCoverage !== undefined) {
         addCoverage(queues.total, queueCoverage);
         queues.count++;
@@ -167,6 +185,7 @@ async function runMany(command: Command): Promise<boolean> {
   if (pairs.seedCount > 0) say(pairs.describe());
   if (losses.count > 0) say(`${losses.count} seeds with losses met: ${describeCoverage(losses.total)}`);
   if (queues.count > 0) say(`${queues.count} mixed seeds with queues met: ${describeCoverage(queues.total)}`);
+  if (keys.count > 0) say(`${keys.count} mixed seeds with keys met: ${describeCoverage(keys.total)}`);
   if (jobs.count > 0) say(`${jobs.count} seeds with jobs met: ${describeCoverage(jobs.total)}`);
   say(describePartitions(partitions));
   if (thin > 0) say(`${thin} seeds met too little to count`);
@@ -183,6 +202,7 @@ async function runMany(command: Command): Promise<boolean> {
           ...sumsBelow(TIER_SUMS_MIN, tiered.total, tiered.count),
           ...sumsBelow(LOSS_SUMS_MIN, losses.total, losses.count),
           ...sumsBelow(QUEUE_SUMS_MIN, queues.total, queues.count),
+          ...sumsBelow(KEY_SUMS_MIN, keys.total, keys.count),
           ...sumsBelow(JOB_SUMS_MIN, jobs.total, jobs.count),
         ];
   for (const each of missing) say(`FAILED coverage: ${each}`);
@@ -201,10 +221,10 @@ function missed(total: Coverage, places: Places, seedCount: number, isNightly: b
 
 async function main(args: readonly string[]): Promise<boolean> {
   const command = parseCommand(args, Date.now() % FRESH_SEED_END);
-  const { planted, seedStart } = command;
+  const { planted } = command;
   switch (command.kind) {
     case 'seed':
-      return runOne(jobOf(command, seedStart), command.trace);
+      return runOne(command);
     case 'planted':
       return planted !== undefined && (await catchPlanted(import.meta.filename, planted, command, say));
     case 'all-planted':

@@ -8,7 +8,7 @@
  */
 
 import { topicPartitionKey } from '@moldau/base';
-import { checkCompaction, checkHistory } from '@moldau/history';
+import { checkCompaction, checkHistory, type KeyOperation } from '@moldau/history';
 import { BackupRun } from './backup-run.ts';
 import { InvariantViolation } from './checkers/checker.ts';
 import { type Coverage, emptyCoverage, isEnough } from './coverage.ts';
@@ -18,6 +18,7 @@ import { History, readRecords } from './history/history.ts';
 import { isEnoughForJobs, type JobCoverage, jobCoverageOf } from './jobs/job-coverage.ts';
 import { runQueues } from './jobs/run-queues.ts';
 import { type LastingOutcome, LastingPhase } from './lasting/lasting-phase.ts';
+import { type KeyCoverage, keyCoverageOf } from './mixed/keys/key-coverage.ts';
 import type { LossCoverage } from './mixed/losses/loss-coverage.ts';
 import { hasLoss, type Mix } from './mixed/mix.ts';
 import { type QueueCoverage, queueCoverageOf } from './mixed/queues/queue-coverage.ts';
@@ -97,6 +98,8 @@ export interface SeedResult {
   readonly lossCoverage?: LossCoverage;
   /** Only of a mixed seed with queues. */
   readonly queueCoverage?: QueueCoverage;
+  /** Only of a mixed seed with keys. */
+  readonly keys?: { readonly coverage: KeyCoverage; readonly operations: readonly KeyOperation[] };
   /** Only of a seed with jobs. */
   readonly jobCoverage?: JobCoverage;
   /** Only of a seed with lasting faults. */
@@ -132,6 +135,7 @@ export async function runSeed(options: SimOptions, surroundings: SeedHooks = {})
     failure,
     coverage: world.coverage,
     ...metByKind(world, stage, lasting),
+    ...(stage?.has('keys') && { keys: { coverage: keyCoverageOf(stage), operations: stage.keyOperations } }),
     struck: [...world.met],
     traceHash: world.scheduler.traceHash,
     eventCount: world.scheduler.eventCount,
@@ -155,6 +159,7 @@ function metByKind(
     return { mixed: stage.met(), lossCoverage: stage.losses, isThin: !hasLoss(stage.met()) };
   if (stage?.has('queues'))
     return { mixed: stage.met(), queueCoverage: queueCoverageOf(ghost.jobs), isThin: !stage.effects.has('queues') };
+  if (stage?.has('keys')) return { mixed: stage.met(), isThin: !stage.effects.has('keys') };
   if (stage) return { mixed: stage.met(), isThin: stage.met().length < 2 };
   if (lasting) return { lasting: lasting.outcome, isThin: lasting.outcome.judgedCount === 0 };
   if (options.jobs) return { jobCoverage: jobCoverageOf(world), isThin: !isEnoughForJobs(world) };

@@ -4,6 +4,8 @@ import { type ClusterImage, type ConfigResource, configResourceKey } from '@mold
 import { TierManifest } from '@moldau/proto';
 import { expect, test } from 'vitest';
 import { Ghost } from '../src/ghost/ghost.ts';
+import { liveRecords } from '../src/ghost/live-records.ts';
+import { PartitionGhost } from '../src/ghost/partition-ghost.ts';
 import { lacksTwoDisks } from '../src/mixed/losses/lose-quorum.ts';
 import { topicGhosts } from '../src/world/observe/topic-ghosts.ts';
 import { firstCompactionsMs } from '../src/world/tier-liveness.ts';
@@ -37,4 +39,23 @@ test.each([
   const leaderless = image(9, partition({ leader: NO_LEADER, leaderEpoch: 0, isr: [] }));
   const recovered = configured(leaderless, { type: 'founding', name: 'unelected' }, { 'T/0': `1,2,3;${incomplete}` });
   expect(lacksTwoDisks(recovered, existing)).toBe(accepts);
+});
+
+test.each([
+  { keyIndex: 'none', lacking: [0, 1, 3], live: [4] },
+  { keyIndex: 'last', lacking: [0, 1, 2, 3], live: [4] },
+  { keyIndex: 'history', lacking: [0, 2], live: [3, 4] },
+] as const)('with key.index=$keyIndex, a log may lack the offsets $lacking', ({ keyIndex, lacking, live }) => {
+  const known = new PartitionGhost({ flushed: true, hasRetention: false, compaction: { tombstoneMs: 500, keyIndex } });
+  // A conflict has left offset 2 empty, and offset 5 is not replicated.
+  for (const [offset, value] of [
+    [0, 'a'],
+    [1, ''],
+    [3, 'b'],
+    [4, 'c'],
+  ] as const)
+    known.replicated(offset, { key: 'k', value, epoch: 0 }, 0);
+  known.committedEnd = 5;
+  expect([0, 1, 2, 3, 4, 5].filter((offset) => known.mayLack(offset, 0))).toEqual(lacking);
+  expect(liveRecords([...known.past.values()], known.compaction).map(({ offset }) => offset)).toEqual(live);
 });

@@ -49,6 +49,8 @@ import { uncleanIsExcluded } from './metadata/unclean-is-excluded.ts';
 import { deniedStaysUnread } from './mixed/denied-stays-unread.ts';
 import { deniedStaysUnwritten } from './mixed/denied-stays-unwritten.ts';
 import { jobsMatchInput } from './mixed/jobs-match-input.ts';
+import { keysAreLinearizable } from './mixed/keys-are-linearizable.ts';
+import { leaseTokensRise } from './mixed/lease-tokens-rise.ts';
 import { readsMatchHistory } from './mixed/reads-match-history.ts';
 import { resultsMatchInput } from './mixed/results-match-input.ts';
 import { wholeInAllTopics } from './mixed/whole-in-all-topics.ts';
@@ -145,6 +147,8 @@ export const MIXED_INVARIANTS: readonly Invariant[] = [
   wholeInAllTopics,
   deniedStaysUnread,
   deniedStaysUnwritten,
+  keysAreLinearizable,
+  leaseTokensRise,
 ];
 
 /** Invariants that only a seed with jobs can violate. */

@@ -32,6 +32,10 @@ export interface Command {
   readonly hasLosses: boolean;
   /** Whether each mixed seed has declared queues. */
   readonly hasQueues: boolean;
+  /** Whether each mixed seed has clients that race for keys. */
+  readonly hasKeys: boolean;
+  /** The folder that gets their calls. */
+  readonly histories: string | undefined;
   readonly hasUnits: boolean;
   readonly hasJobs: boolean;
   readonly isLasting: boolean;
@@ -74,6 +78,8 @@ and  --only KIND[,KIND]  inject only these kinds of faults: ${TIERED_FAULT_KINDS
      --absences          mixed seeds in which a broker and a copier stay away for longer than every retention
      --losses            mixed seeds that lose a controller's disk, a broker for good, or the quorum
      --queues            mixed seeds with declared queues: a deploy, restarts, and often a failover or a restore
+     --keys              mixed seeds in which clients also race for keys, and leaders are deposed
+     --histories DIR     write the calls of those clients to DIR/SEED.json, for Porcupine
      --with ITEM[,ITEM]  with --mixed: exactly these, actions in this order: ${MIX_ITEMS.join(', ')}
      --workers N         run N seeds at a time, instead of one per core`;
 
@@ -97,7 +103,10 @@ export function parseCommand(args: readonly string[], freshSeed: number): Comman
   const hasAbsences = values.absences ?? false;
   const hasLosses = values.losses ?? false;
   const hasQueues = values.queues ?? false;
-  const isMixed = values.mixed ?? (hasAbsences || hasLosses || hasQueues);
+  const hasKeys = values.keys ?? false;
+  const isMixed = values.mixed ?? (hasAbsences || hasLosses || hasQueues || hasKeys);
+  if (hasKeys && (hasAbsences || hasLosses || hasQueues || values.with !== undefined))
+    throw new UsageError('--keys does not go with --absences, --losses, --queues or --with: name keys in --with');
   if (hasQueues && (hasAbsences || hasLosses || values.with !== undefined))
     throw new UsageError('--queues does not go with --absences, --losses or --with: name queues in --with');
   if (hasLosses && (hasAbsences || values.with !== undefined))
@@ -123,6 +132,8 @@ export function parseCommand(args: readonly string[], freshSeed: number): Comman
     hasAbsences,
     hasLosses,
     hasQueues,
+    hasKeys,
+    histories: values.histories,
     mix: values.with === undefined ? undefined : mixItems(values.with),
     workers:
       values.workers === undefined ? undefined : positive('workers', String(wholeNumber('workers', values.workers))),
@@ -163,6 +174,7 @@ export function parseCommand(args: readonly string[], freshSeed: number): Comman
         values.absences,
         values.losses,
         values.queues,
+        values.keys,
         values.units,
         values.jobs,
         values.lasting,
@@ -197,7 +209,17 @@ export function parseCommand(args: readonly string[], freshSeed: number): Comman
 type Values = Readonly<
   Partial<
     Record<
-      'seed' | 'seeds' | 'minutes' | 'planted' | 'only' | 'requests' | 'with' | 'workers' | 'further' | 'slice',
+      | 'seed'
+      | 'seeds'
+      | 'minutes'
+      | 'planted'
+      | 'only'
+      | 'requests'
+      | 'with'
+      | 'workers'
+      | 'further'
+      | 'slice'
+      | 'histories',
       string
     > &
       Record<
@@ -211,6 +233,7 @@ type Values = Readonly<
         | 'absences'
         | 'losses'
         | 'queues'
+        | 'keys'
         | 'units'
         | 'jobs'
         | 'lasting',
@@ -239,6 +262,8 @@ function parse(args: readonly string[]): { readonly values: Values } {
     absences: flag,
     losses: flag,
     queues: flag,
+    keys: flag,
+    histories: text,
     units: flag,
     jobs: flag,
     lasting: flag,

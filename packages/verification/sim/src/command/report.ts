@@ -2,6 +2,7 @@
 import { execFileSync } from 'node:child_process';
 import type { Coverage } from '../coverage.ts';
 import type { JobCoverage } from '../jobs/job-coverage.ts';
+import type { KeyCoverage } from '../mixed/keys/key-coverage.ts';
 import type { LossCoverage } from '../mixed/losses/loss-coverage.ts';
 import type { QueueCoverage } from '../mixed/queues/queue-coverage.ts';
 import { describeOptions } from '../options.ts';
@@ -45,7 +46,7 @@ export function describeResult({ job, result, durationMs }: JobResult): string {
 }
 
 export function describeCoverage(
-  coverage: Coverage | TierCoverage | JobCoverage | LossCoverage | QueueCoverage,
+  coverage: Coverage | TierCoverage | JobCoverage | LossCoverage | QueueCoverage | KeyCoverage,
 ): string {
   return Object.entries(coverage)
     .map(([name, count]) => `${name} ${count}`)

@@ -1,4 +1,5 @@
 import type { LeaderEpoch, NodeId, Offset, ProducerId } from '@moldau/base';
+import type { KeyIndexKind } from '@moldau/settings';
 import type { BucketCopy } from './bucket-ghost.ts';
 import { outcomesOf } from './outcomes.ts';
 import type { GhostRecord, PlacedRecord, ReplicaLog } from './replica-log.ts';
@@ -13,6 +14,8 @@ export interface Witnessed {
 export interface GhostCompaction {
   /** See `delete.retention.ms`. */
   readonly tombstoneMs: number;
+  /** See `key.index`. In a history, only a tombstone replaces the earlier records of its key. */
+  readonly keyIndex?: KeyIndexKind;
 }
 
 /** Clocks of brokers may run fast by this share. */
@@ -362,12 +365,14 @@ export class PartitionGhost {
     if (this.compaction === undefined || key === undefined) return;
     const removableMs = value === '' ? nowMs : Number.POSITIVE_INFINITY;
     this.#keyed.set(offset, { key, removableMs, isRetained: true });
-    this.#lastOfKey.set(key, Math.max(offset, this.#lastOfKey.get(key) ?? 0));
+    if (value === '' || this.compaction.keyIndex !== 'history')
+      this.#lastOfKey.set(key, Math.max(offset, this.#lastOfKey.get(key) ?? 0));
   }
 
   /**
    * Returns whether compaction or the thinning of a queue may have removed the record at this offset. A queue also has
-   * offsets that were replicated without a record, which `jobs/one-job-per-id` judges.
+   * offsets that were replicated without a record, which `jobs/one-job-per-id` judges. So have the conflicts of a topic with
+   * `key.index`, which `mixed/keys-are-linearizable` judges.
    */
   mayLack(offset: Offset, nowMs: number): boolean {
     if (this.isDispensable !== undefined) {
@@ -375,12 +380,12 @@ export class PartitionGhost {
       return job === undefined ? offset < this.committedEnd : this.tierId === '' && this.isDispensable(job);
     }
     const record = this.#keyed.get(offset);
-    if (record === undefined) return false;
+    if (record === undefined) return (this.compaction?.keyIndex ?? 'none') !== 'none' && offset < this.committedEnd;
     const retainedMs = record.isRetained ? (this.compaction?.tombstoneMs ?? Infinity) * (1 - CLOCK_TOLERANCE) : 0;
     return (this.#lastOfKey.get(record.key) ?? offset) > offset || nowMs >= record.removableMs + retainedMs;
   }
 
-  /** Returns the offset of the last replicated record of a key in a compacted topic. */
+  /** Returns the offset of the last replicated record that replaces the earlier ones of its key. */
   lastOf(key: string): Offset | undefined {
     return this.#lastOfKey.get(key);
   }

@@ -3,6 +3,7 @@ import { type PartitionId, present } from '@moldau/base';
 import { type Client, string } from '@moldau/client';
 import { newestImage, partitionsOf } from '../checkers/partition-state.ts';
 import type { Audit, Inputs } from '../ghost/audits.ts';
+import { liveRecords } from '../ghost/live-records.ts';
 import { outcomesOf } from '../ghost/outcomes.ts';
 import type { PartitionGhost } from '../ghost/partition-ghost.ts';
 import { partitionKey } from '../ghost/partition-key.ts';
@@ -89,10 +90,9 @@ function committedIn(stage: Stage, partition: PartitionId): readonly Read[] {
 /** Returns those of the records that neither retention nor compaction may remove. */
 function remaining(known: PartitionGhost, records: readonly Read[]): Read[] {
   const { legalStart, compaction, isDispensable } = known;
-  const last = compaction === undefined ? records : [...new Map(records.map((each) => [each.key, each])).values()];
   const mayBeThinned = ({ offset, value }: Read): boolean =>
     isDispensable !== undefined && known.past.get(offset)?.value === value && known.mayLack(offset, 0);
-  return last.filter((record) => record.offset >= legalStart && record.value !== '' && !mayBeThinned(record));
+  return liveRecords(records, compaction).filter((record) => record.offset >= legalStart && !mayBeThinned(record));
 }
 
 function newest(stage: Stage, partition: PartitionId) {

@@ -31,8 +31,8 @@ const LOSSES = ['empty-controller', 'lose-broker', 'lose-quorum'] as const;
 export type Action = (typeof DRAWN_ACTIONS)[number] | 'leader-zones' | 'long-absence' | (typeof LOSSES)[number];
 const ZONELESS_ACTIONS: readonly Action[] = [...DRAWN_ACTIONS, 'long-absence', ...LOSSES];
 export const ACTIONS: readonly Action[] = [...ZONELESS_ACTIONS, 'leader-zones'];
-export type MixItem = (typeof FEATURES)[number] | 'queues' | Action;
-export const MIX_ITEMS: readonly MixItem[] = [...FEATURES, 'queues', ...ACTIONS];
+export type MixItem = (typeof FEATURES)[number] | 'queues' | 'keys' | Action;
+export const MIX_ITEMS: readonly MixItem[] = [...FEATURES, 'queues', 'keys', ...ACTIONS];
 /** What every mixed seed may draw. */
 export const DRAWN_ITEMS: readonly MixItem[] = [...FEATURES, 'queues', ...DRAWN_ACTIONS, 'leader-zones'];
 
@@ -111,6 +111,24 @@ export function mixWithQueues(seed: number): Mix {
   return all.filter((item) => item === 'queues' || random.chance(QUEUE_SHARES[item] ?? QUEUE_OTHER_SHARE));
 }
 
+/** A seed that is about keys mostly has what moves or rebuilds their indexes, and rarely the features that take longest. */
+const KEY_SHARES: Readonly<Partial<Record<MixItem, number>>> = {
+  'move-replica': 0.35,
+  'replace-disk': 0.35,
+  tiering: 0.2,
+  streams: 0.03,
+  queues: 0.03,
+  mirror: 0.03,
+};
+const KEY_OTHER_SHARE = 0.08;
+
+/** No other seed draws `keys`, because tests and planted bugs rely on what those draw. */
+export function mixWithKeys(seed: number): Mix {
+  const random = new SimRandom(seed).fork('keys');
+  const all: Mix = [...FEATURES, 'queues', 'keys', 'leader-zones', ...shuffled(random, DRAWN_ACTIONS)];
+  return all.filter((item) => item === 'keys' || random.chance(KEY_SHARES[item] ?? KEY_OTHER_SHARE));
+}
+
 export function hasLoss(mix: Mix): boolean {
   return LOSSES.some((item) => mix.includes(item));
 }
@@ -152,6 +170,8 @@ export function mixedOptions(seed: number, only?: readonly FaultKind[], chosen?:
     reassignEveryMs: 0,
     uncleanEveryMs: 0,
     ends: [],
+    // A deposed leader then leaves the ISR before it notices.
+    ...(mix.includes('keys') && { slowFollowerMs: 150 }),
     ...(hasBucket && tiering && { tiering }),
     // The run ends with the disaster, since only the last store of the bucket has points.
     ...(mix.includes('backups') &&

@@ -23,6 +23,8 @@ import { ACTS } from './actions.ts';
 import { ListingApplication, RESULTS_TOPIC } from './application.ts';
 import { auditRead, auditReplicas, auditTransactions } from './inputs.ts';
 import { forgeRecords, INTRUDER_ACLS, intruderMachine, reuseName } from './intruder.ts';
+import { deposeLeaders } from './keys/depose.ts';
+import { KeyRace } from './keys/key-race.ts';
 import { Mirror } from './mirror.ts';
 import { ACTIONS, SHORT_TOMBSTONES_MS } from './mix.ts';
 import { outlastOutage } from './outage.ts';
@@ -53,7 +55,7 @@ const QUICK_EXPIRY = [
 /** Time after which an open transaction has outlasted every timeout. */
 const TRANSACTION_MS_MAX = 5_000;
 
-/** A feature that reads the shared topic. */
+/** A feature that reads the shared topic, or topics of its own. */
 interface Reader {
   readonly machines: readonly Machine<unknown>[];
   prepare?(): Promise<void>;
@@ -66,7 +68,9 @@ export async function runMixed(stage: Stage): Promise<void> {
   const { options } = world;
   const mirror = stage.has('mirror') ? new Mirror(stage) : undefined;
   const queues = options.jobs && new DeclaredQueues(stage, options.jobs);
+  const race = stage.has('keys') ? new KeyRace(stage) : undefined;
   const readers: Reader[] = [
+    ...(race ? [race] : []),
     ...(mayPack(stage) ? [new ShareGroup(stage)] : []),
     ...(mayShip(stage) ? [new Shipping(stage)] : []),
     ...(stage.has('streams') ? [new ListingApplication(stage)] : []),
@@ -106,6 +110,7 @@ export async function runMixed(stage: Stage): Promise<void> {
     if (await ACTS[action](stage, driver.budget)) stage.effects.add(action);
     await world.runFor(random.between(0, PAUSE_MS_MAX));
   }
+  if (race !== undefined) await deposeLeaders(stage, race);
   await world.runFor(Math.max(stage.faultsEndMs - world.nowMs, PAUSE_MS_MAX));
 
   stage.loading = false;

@@ -1,4 +1,5 @@
 import { type PartitionId, present, type TopicId } from '@moldau/base';
+import type { KeyOperation } from '@moldau/history';
 import type { ClusterImage } from '@moldau/metadata';
 import type { SimRandom } from '@moldau/sim-host';
 import { newestImage } from '../checkers/partition-state.ts';
@@ -39,6 +40,10 @@ export class Stage {
   /** Clients start nothing new after this becomes false. */
   loading = true;
   faultsEndMs = 0;
+  /** The calls of the clients that race for keys. */
+  readonly keyOperations: KeyOperation[] = [];
+  /** Leaders that a client has stayed with after their time. */
+  deposedCount = 0;
   readonly losses: LossCoverage = emptyLossCoverage();
   /** All committed metadata, in a seed that loses its quorum. */
   readonly images: ClusterImage[] = [];

@@ -1079,4 +1079,45 @@ export const MUTATIONS: Readonly<Record<string, readonly Mutation[]>> = {
       replace: 'true',
     },
   ],
+
+  // State by key.
+  'read-without-round': [
+    {
+      file: 'cluster/keys/src/reads/key-reads.ts',
+      find: 'partition.confirmLeadership(deadlineMs)',
+      replace: 'undefined',
+    },
+  ],
+  /** A read by key returns a record that is not replicated. */
+  'read-before-replication': [
+    { file: 'cluster/keys/src/reads/key-reads.ts', find: '...found.map(({ end }) => end)', replace: '0' },
+  ],
+  'retry-is-judged-again': [
+    {
+      file: 'cluster/keys/src/appends/keyed-appends.ts',
+      find: '!log.isNextOfProducer(header, foreignIdEnd)',
+      replace: 'false',
+    },
+  ],
+  /** A partition judges several batches at a time. */
+  'conditions-without-turns': [
+    {
+      file: 'cluster/keys/src/appends/keyed-appends.ts',
+      find: 'this.#turns.run(partition, () => this.#inTurn(batch, index))',
+      replace: 'this.#inTurn(batch, index)',
+    },
+  ],
+  'index-keeps-truncated-entries': [
+    {
+      file: 'cluster/keys/src/indexing/key-index.ts',
+      find: 'return end > startOffset && end <= endOffset && epochAt(this.#partition, end - 1) === leaderEpoch',
+      replace: 'return end > startOffset',
+    },
+  ],
+  'merge-drops-tombstone': [
+    { file: 'cluster/keys/src/indexing/merge.ts', find: '!(isOldest && isTombstoneAt(', replace: '!(isTombstoneAt(' },
+  ],
+  'version-ignores-epoch': [
+    { file: 'cluster/keys/src/stored-batches.ts', find: 'leaderEpoch === ownEpoch', replace: 'true' },
+  ],
 };

@@ -735,4 +735,35 @@ export const PLANTED_CASES: readonly PlantedCase[] = [
     primary: 'metadata/demoted-leads-last',
     isLasting: true,
   },
+  {
+    bug: 'read-without-round',
+    inverts: 'a leader answers a read by key without asking its followers',
+    primary: 'mixed/keys-are-linearizable',
+    mix: ['keys'],
+  },
+  {
+    bug: 'retry-is-judged-again',
+    inverts: 'the conditions of a repeated batch are judged again',
+    primary: 'mixed/keys-are-linearizable',
+    mix: ['keys'],
+    only: ['lossy-link', 'reset', 'kill'],
+  },
+  {
+    bug: 'index-keeps-truncated-entries',
+    inverts: 'the index of keys keeps the entries of truncated records',
+    primary: 'mixed/keys-are-linearizable',
+    mix: ['keys'],
+  },
+  {
+    bug: 'merge-drops-tombstone',
+    inverts: 'a merge drops a tombstone although an older run has its key',
+    primary: 'mixed/keys-are-linearizable',
+    mix: ['keys'],
+  },
+  {
+    bug: 'version-ignores-epoch',
+    inverts: 'a version holds whatever its epoch',
+    primary: 'mixed/keys-are-linearizable',
+    mix: ['keys'],
+  },
 ];

@@ -100,6 +100,8 @@ export function bootBroker(
     ...(options.quickGroups && { share: quickShareGroups(options) }),
     keepsTimeline: options.keepsTimeline ?? false,
     seriesStepMs: options.seriesStepMs,
+    // So small that the few keys of a race make runs and merges.
+    keyRunRecordsMax: 3 + (options.seed % 10),
     objectStorage,
     ...accessConfig(ports, options, kafkaAddress(nodeId)),
     retentionCheckMs: options.tiering?.roundMs ?? 2_000,

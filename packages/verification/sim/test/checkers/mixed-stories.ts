@@ -26,6 +26,11 @@ function shown(user: string, value: string): Audit {
   return { kind: 'shown', user, value, where: 'a fork' };
 }
 
+function got(...values: readonly string[]): Audit {
+  const call = { id: 'c', key: 'k', hasHistory: false, since: null, calledAt: 1, returnedAt: 2 };
+  return { kind: 'keys', operations: [{ ...call, kind: 'get', outcome: 'ok', values }], log: [] };
+}
+
 export const MIXED_STORIES: Readonly<Record<string, readonly Story[]>> = {
   'mixed/reads-match-history': [
     story(/lacks \[2 b\], and has \[1 b\]/, read('0 a', '2 b'), read('0 a', '1 b')),
@@ -57,6 +62,10 @@ export const MIXED_STORIES: Readonly<Record<string, readonly Story[]>> = {
       shown('ann', 'salary'),
       shown('eve', 'salary'),
     ),
+  ],
+  'mixed/keys-are-linearizable': [story(/not-linearizable/, got(), got('never written'))],
+  'mixed/lease-tokens-rise': [
+    story(/the token 7 follows 7/, ...[0n, 7n, 7n].map((token) => ({ kind: 'lease', token }) as const)),
   ],
   'mixed/denied-stays-unwritten': [
     story(

@@ -32,6 +32,8 @@ test('sim --tiered: goes with other options, and the faults of the bucket need i
 test('sim --jobs: is a kind of seed of its own', () => {
   expect(parseCommand(['--queues', '--seed', '1'], 7)).toMatchObject({ isMixed: true, hasQueues: true });
   expect(() => parseCommand(['--queues', '--losses', '--seed', '1'], 7)).toThrow('name queues in --with');
+  expect(parseCommand(['--keys', '--seed', '1'], 7)).toMatchObject({ isMixed: true, hasKeys: true });
+  expect(() => parseCommand(['--keys', '--queues', '--seed', '1'], 7)).toThrow('name keys in --with');
   expect(parseCommand(['--jobs', '--seeds', '1..3'], 7)).toMatchObject({ kind: 'seeds', hasJobs: true });
   expect(() => parseCommand(['--jobs', '--ci', '--tiered'], 7)).toThrow('--jobs does not go with');
 });

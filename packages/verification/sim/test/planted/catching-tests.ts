@@ -406,4 +406,16 @@ export const CATCHING_TESTS: readonly CatchingTest[] = [
     name: 'sick controller: the others take over if',
     failure: /the healthy brokers to take over/,
   },
+  {
+    bug: 'read-before-replication',
+    file: 'cluster/keys/test/reads.sim.test.ts',
+    name: 'a record that is not replicated is not returned',
+    failure: /expected undefined to be 'REQUEST_TIMED_OUT'/,
+  },
+  {
+    bug: 'conditions-without-turns',
+    file: 'cluster/keys/test/conditions.sim.test.ts',
+    name: 'of two appends that wait for the disk with the same version, one conflicts',
+    failure: /expected \[\] to deeply equal \[ \+0 \]/,
+  },
 ];

@@ -35,3 +35,10 @@ test('mixed seeds: the leaders of a topic and of its coordinators follow preferr
   expect(failure?.message).toBeUndefined();
   expect(mixed).toContain('leader-zones');
 });
+
+test('mixed seeds: clients race for keys beside deposed leaders, a move and a new disk', async () => {
+  const { failure, keys } = await run(1, ['keys', 'move-replica', 'replace-disk']);
+  expect(failure?.message).toBeUndefined();
+  expect(keys?.coverage.deposedLeaders).toBe(2);
+  expect(keys?.coverage.conflicts).toBeGreaterThan(0);
+});

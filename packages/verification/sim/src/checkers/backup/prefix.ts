@@ -1,5 +1,6 @@
 import type { Offset } from '@moldau/base';
 import type { BucketCopy } from '../../ghost/bucket-ghost.ts';
+import { liveRecords } from '../../ghost/live-records.ts';
 import { outcomesOf } from '../../ghost/outcomes.ts';
 import type { PartitionGhost } from '../../ghost/partition-ghost.ts';
 import type { PlacedRecord } from '../../ghost/replica-log.ts';
@@ -26,12 +27,23 @@ export function prefixFault(
   return missing && `offset ${missing.offset} is missing`;
 }
 
-/** Describes a key for which a reader of a compacted partition gets another last value than these records give. */
+/** Describes a key for which a reader of a compacted partition gets another last value or history than these records give. */
 export function wrongLastValue(
   read: readonly Pick<PlacedRecord, 'offset'>[],
   past: readonly PlacedRecord[],
   source: PartitionGhost,
 ): string | undefined {
+  if (source.compaction?.keyIndex === 'history') {
+    const [found, expected] = [
+      read.flatMap(({ offset }) => source.past.get(offset) ?? []),
+      outcomesOf(past).visible,
+    ].map((records) =>
+      liveRecords(records, source.compaction)
+        .map(({ offset }) => offset)
+        .join(),
+    );
+    return found === expected ? undefined : `the histories have the offsets ${found} instead of ${expected}`;
+  }
   const lastRead = new Map(read.map(({ offset }) => [source.past.get(offset)?.key, source.past.get(offset)]));
   const last = new Map(outcomesOf(past).visible.map((record) => [record.key, record]));
   for (const key of new Set([...last.keys(), ...lastRead.keys()])) {

@@ -1,5 +1,6 @@
 import { type Offset, present } from '@moldau/base';
 import { bytes, string } from '@moldau/client';
+import { keyInPartition } from '@moldau/history';
 import { isInternalTopic } from '@moldau/metadata';
 import { heirMatchesOrigin } from '../../checkers/backup/heir-matches-origin.ts';
 import { wrongLastValue } from '../../checkers/backup/prefix.ts';
@@ -10,6 +11,7 @@ import type { PartitionGhost } from '../../ghost/partition-ghost.ts';
 import { partitionKey } from '../../ghost/partition-key.ts';
 import { valueText } from '../../ghost/replica-log.ts';
 import { LEDGER_TOPIC } from '../../world/observe/transaction-ghosts.ts';
+import { partitionsOfTopic } from '../../world/topic-partitions.ts';
 import type { World } from '../../world/world.ts';
 import { transactionalIdOf } from '../kafka/transaction-workload.ts';
 import { type Errand, runErrand } from './errand.ts';
@@ -45,9 +47,12 @@ async function write({ world, client }: Errand, places: readonly Place[]): Promi
   const plain = client.producer(codecs);
   const sendAll = (sender: Pick<typeof plain, 'send'>): Promise<Offset[]> =>
     Promise.all(
-      places.map(async ({ topic, partition, key }) => {
+      places.map(async ({ topic, partition, key, known }) => {
+        const partitionCount = partitionsOfTopic(world, topic).length;
+        const isPlaced = (known.compaction?.keyIndex ?? 'none') !== 'none';
+        const name = isPlaced ? keyInPartition('heir', { partition, partitionCount }) : 'heir';
         const value = `${topic}/${partition} at ${world.nowMs}`;
-        const offset = Number((await sender.send(topic, { key: 'heir', value, partition })).offset);
+        const offset = Number((await sender.send(topic, { key: name, value, partition })).offset);
         world.ghost.witness('acknowledged', key, { offset, value });
         return offset + 1;
       }),

@@ -36,10 +36,10 @@ function noteTopics(ghost: Ghost, image: ClusterImage): void {
     const topic = image.topics.get(topicId);
     if (topic === undefined) continue;
     const config = topicConfig(image, topic.name);
-    const { durability, retentionBytes, retentionMs, isCompacted, deleteRetentionMs } = config;
+    const { durability, retentionBytes, retentionMs, isCompacted, deleteRetentionMs, keyIndex } = config;
     // A compacted topic gets more partitions only while its policy is lifted. They are compacted later, like the first one.
     const first = ghost.everKnown.get(partitionKey(topicId, 0));
-    const compaction = isCompacted ? { tombstoneMs: deleteRetentionMs } : first?.compaction;
+    const compaction = isCompacted ? { tombstoneMs: deleteRetentionMs, keyIndex } : first?.compaction;
     const flushed = durability === 'flushed';
     const hasRetention = retentionBytes >= 0 || (retentionMs >= 0 && retentionMs < RUN_MS_MAX);
     const origin = ghost.backup.origins.get(topic.name);
@@ -57,7 +57,8 @@ function noteTopics(ghost: Ghost, image: ClusterImage): void {
       known.isDispensable ??= (record) => known.hasRetention && !isUnfinishedInCopy(copy, record);
     }
     known.flushed = flushed;
-    if (deleteRetentionMs < (known.compaction?.tombstoneMs ?? 0)) known.compaction = { tombstoneMs: deleteRetentionMs };
+    if (deleteRetentionMs < (known.compaction?.tombstoneMs ?? 0))
+      known.compaction = { tombstoneMs: deleteRetentionMs, keyIndex };
     known.hasRetention ||= hasRetention;
     const local = known.localRetention;
     // The disks of a tiered queue evict expired jobs, which the bucket keeps.
