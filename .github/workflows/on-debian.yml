@@ -56,7 +56,7 @@ jobs:
       - name: Install Java, Maven and Python
         run: |
           python=$(cat .python-version)
-          micromamba create -q -y -p /opt/languages --override-channels -c conda-forge openjdk=25 maven "python=$python"
+          micromamba create -q -y -p /opt/languages --override-channels -c conda-forge openjdk=25 maven go-nocgo "python=$python"
           for program in jar java javac keytool mvn python3 "python$python"; do
             ln -s "/opt/languages/bin/$program" /usr/local/bin
           done

@@ -46,6 +46,11 @@ const OF_THE_MACHINE: readonly AllowedSkip[] = [
     reason: 'a build machine may forbid namespaces or loop devices, or lack nftables',
   },
   {
+    file: 'key-faults.process.test.ts',
+    note: /^the benchmark of faults needs/,
+    reason: 'a build machine may forbid namespaces or loop devices',
+  },
+  {
     file: 'overload.process.test.ts',
     note: /^CPU limits need/,
     reason: 'a build machine may forbid cgroups, or have only version 2',

@@ -47,6 +47,7 @@ export const NIGHTLY_PARTS: readonly NightlyPart[] = [
   { name: 'console-logins', pattern: /\/console\/sso\// },
   { name: 'console', pattern: /\/console\// },
   { name: 'deploy', pattern: /\/deploy\// },
+  { name: 'keys', pattern: /^test-e2e\/keys\// },
   { name: 'kafka-clients', pattern: /\/kafka-clients\./ },
   { name: 'frameworks', pattern: /\/(frameworks\/|kafka-streams\.)/ },
   { name: 'mirrors', pattern: /\/(mirrors|interop\/failover)\// },
@@ -63,6 +64,7 @@ export const NIGHTLY_PARTS: readonly NightlyPart[] = [
   { name: 'absences', simulation: ['--absences', '--minutes', SEED_MINUTES] },
   { name: 'losses', simulation: ['--losses', '--minutes', SEED_MINUTES] },
   { name: 'queue-seeds', simulation: ['--queues', '--minutes', SEED_MINUTES] },
+  { name: 'key-seeds', simulation: ['--keys', '--minutes', SEED_MINUTES] },
   { name: 'lasting-faults', simulation: ['--lasting', '--minutes', SEED_MINUTES] },
   // The other parts have too few mixed seeds to demand that each pair of features meets.
   { name: 'mixed-seeds', simulation: ['--mixed', '--minutes', SEED_MINUTES] },

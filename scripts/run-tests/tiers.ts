@@ -56,10 +56,11 @@ export function installNotice(mayInstallSystemPackages: boolean): string {
   npm          Kafka clients, NestJS, package managers, bundlers, Jest, Bun, Deno, builds of Node,
                the dependencies of five old versions of Moldau
   PyPI         Kafka clients, pyarrow, fastavro, kubernetes-validate
+  Go           Porcupine
   Maven        Apache Kafka, Keycloak
   conda-forge  PostgreSQL, Helm, Docker Compose, SeaweedFS, Kubernetes, etcd, CoreDNS, Traefik
   Debian       kcat, PostgreSQL, PgBouncer, MariaDB, Redis, Mosquitto, Chromium, Prometheus,
-               containerd, runc, CNI plugins, iptables, Docker, curl, procps,
+               containerd, runc, CNI plugins, iptables, nftables, Docker, curl, procps,
                Wine, QEMU, exFAT, zsh, fish; unpacked, not installed
 ${
   mayInstallSystemPackages

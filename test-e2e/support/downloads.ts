@@ -8,6 +8,8 @@ import { installChromium } from '../console/chromium.ts';
 import { findHelm, findKubernetesValidate } from '../deploy/chart/tools.ts';
 import { installClients, installKafkaStreams } from '../interop/install.ts';
 import { installRegistryClients } from '../interop/registry/install.ts';
+import { installNftables } from '../keys/nftables.ts';
+import { installPorcupine } from '../keys/porcupine.ts';
 import { installMariadb, installPgBouncer, installPostgres, installPostgres18 } from './databases.ts';
 import { installOld, RELEASED_COMMITS } from './old-version.ts';
 import { installPromtool } from './promtool.ts';
@@ -27,6 +29,8 @@ const waiting: (() => Promise<unknown>)[] = [
   findHelm,
   findKubernetesValidate,
   installPromtool,
+  installPorcupine,
+  installNftables,
   installKafkaStreams,
   installRegistryClients,
 ];

@@ -5,8 +5,9 @@ import { type Client, MoldauError } from '@moldau/client';
 import { activeController, ensureTopic, type PartitionFacts, partitionsOf } from '@moldau/harness';
 import { DevError } from '@moldau/local-cluster';
 import { castAround, FAULTS, type Harm, ZONES } from '../faults/faults.ts';
-import { type Measured, SENDERS, type Setup } from '../faults/steps.ts';
+import { type Measured, SENDERS, type Sender, type Setup } from '../faults/steps.ts';
 import { type Acknowledgement, lostOf, outMs, PARTITIONS, type Period, type StoredRecord } from './acknowledgements.ts';
+import { KeyRace } from './key-race.ts';
 import { nowMs, send } from './senders.ts';
 import type { Site } from './site.ts';
 import type { ZoneCluster } from './zone-cluster.ts';
@@ -28,6 +29,8 @@ export class Trial {
   readonly #setup: Setup;
   readonly #site: Site;
   readonly #cluster: ZoneCluster;
+  readonly #senders: readonly Sender[];
+  readonly #race: KeyRace | undefined;
   readonly #topic = `trial-${Date.now()}`;
   readonly #acknowledged: Acknowledgement[] = [];
   readonly #notes = new Set<string>();
@@ -42,6 +45,8 @@ export class Trial {
     this.#setup = setup;
     this.#site = site;
     this.#cluster = cluster;
+    this.#senders = setup.racesKeys ? ['grpc'] : SENDERS[setup.system];
+    this.#race = setup.racesKeys ? new KeyRace(this.#topic) : undefined;
   }
 
   /** Resolves when the cluster is whole, each broker leads one partition, and all senders are served promptly. */
@@ -55,10 +60,12 @@ export class Trial {
     // After a cut, Kafka's brokers may not know yet that their controller has fenced them.
     await this.#cluster.until('a new topic', async () => {
       await ensureTopic(client, { name: this.#topic, assignments });
+      for (const topic of this.#race?.topics ?? []) await ensureTopic(client, { ...topic, assignments });
       return true;
     });
     await this.#untilBalanced(client);
-    const senders = SENDERS[this.#setup.system];
+    this.#race?.start();
+    const senders = this.#senders;
     this.#sending = Promise.all(
       senders.map((sender) =>
         send(sender, {
@@ -99,7 +106,7 @@ export class Trial {
 
   /** Ends the fault, and reads all records back when every replica is in sync again. */
   async check(): Promise<Measured> {
-    await this.end();
+    await this.#heal();
     if (this.#senderFailure) throw this.#senderFailure;
     await using client = this.#cluster.connect();
     await this.#untilWhole(client);
@@ -114,25 +121,33 @@ export class Trial {
       { signal },
     );
     if (signal.aborted) throw new DevError(`the records were not read back within ${READ_DEADLINE_MS / 1000} s`);
-    await client.admin().deleteTopics([this.#topic]);
+    const period = present(this.#period, 'the time of the fault');
+    const race = await this.#race?.finish(period);
+    await client.admin().deleteTopics([this.#topic, ...(this.#race?.topics ?? []).map(({ name }) => name)]);
     const lost = lostOf(this.#acknowledged, read);
     if (lost.length > 0) this.#notes.add(`the first lost record: ${JSON.stringify(lost[0])}`);
-    const period = present(this.#period, 'the time of the fault');
     return {
       kind: 'measured',
       outSeconds: Object.fromEntries(
-        SENDERS[this.#setup.system].map((sender) => [sender, outMs(this.#acknowledged, sender, period) / 1000]),
+        this.#senders.map((sender) => [sender, outMs(this.#acknowledged, sender, period) / 1000]),
       ),
       acknowledged: this.#acknowledged.length,
       lost: lost.length,
       crashes: this.#cluster.takeCrashes(),
       caveats: [...this.#caveats],
       notes: [...this.#notes],
+      race,
     };
   }
 
   /** Ends the fault and the senders. */
   async end(): Promise<void> {
+    await this.#heal();
+    await this.#race?.close();
+  }
+
+  /** The race goes on, because the old leader returns only now. */
+  async #heal(): Promise<void> {
     this.#stop.abort();
     await this.#site.heal();
     this.#cluster.thaw();

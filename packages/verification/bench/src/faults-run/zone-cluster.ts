@@ -166,7 +166,7 @@ export function kafkaAddress(broker: number): string {
   return `${hostOf(broker)}:9092`;
 }
 
-function grpcAddress(broker: number): string {
+export function grpcAddress(broker: number): string {
   return `${hostOf(broker)}:19100`;
 }
 

@@ -1,5 +1,7 @@
 /** What the command and the process of one system say to each other. */
 
+import type { KeyOperation } from '@moldau/history';
+
 export const SYSTEMS = ['moldau', 'kafka'] as const;
 export type System = (typeof SYSTEMS)[number];
 
@@ -18,6 +20,8 @@ export interface Setup {
   readonly python: string;
   /** Kafka's jars; empty for Moldau. */
   readonly classPath: string;
+  /** Whether clients race for keys. The only sender is `grpc` then. */
+  readonly racesKeys?: boolean;
 }
 
 /** A trial has these steps, in this order. A failure ends it. */
@@ -41,6 +45,14 @@ export interface Measured {
   readonly caveats: readonly string[];
   /** What helps to understand this one trial. */
   readonly notes: readonly string[];
+  readonly race?: RaceOutcome | undefined;
+}
+
+/** What the clients that have raced for keys were told. */
+export interface RaceOutcome {
+  readonly operations: readonly KeyOperation[];
+  /** For each kind of call, the longest time without a success in a partition, from the start of the fault to its end. */
+  readonly pauseMs: Readonly<Record<'get' | 'append' | 'send', number>>;
 }
 
 /** A node that has ended by itself. */
