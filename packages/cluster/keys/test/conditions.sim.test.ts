@@ -1,5 +1,6 @@
 import { present, pureChecksum, utf8Encode } from '@moldau/base';
-import { BatchBuilder, partitionOfKey, readBatchRecords, splitBatches } from '@moldau/records';
+import { fetch } from '@moldau/kafka-protocol';
+import { BatchBuilder, isControl, partitionOfKey, readBatchRecords, splitBatches } from '@moldau/records';
 import { describe, expect, test } from 'vitest';
 import { codeOf, KeyWorld, TOPIC, valuesOf, versionsOf, type Write } from './key-world.ts';
 
@@ -140,6 +141,23 @@ describe('conditional append', () => {
     });
     expect(await world.writeByKafka(world.batch([['a', '2', '0']]))).toMatchObject({ code: undefined, baseOffset: 1 });
     expect((await world.readAll([{ key: 'a' }, { key: 'b' }])).map(valuesOf)).toEqual([['2'], []]);
+  });
+
+  test('a Kafka fetch that finds only conflicts gets a marker at their end, unless it copies the partition', async () => {
+    const world = await KeyWorld.of('last');
+    await world.write(['a', '1', 'none']);
+    await world.write(['a', '2', 'none']);
+    await world.write(['a', '3', 'none'], ['a', '4', 'none']);
+    const fetched = async (fetchOffset: number, keepsTombstones = false) => {
+      const topics = [{ topic: TOPIC, partitions: [{ partition: 0, fetchOffset, partitionMaxBytes: 10_000 }] }];
+      const request = { maxWaitMs: 0, minBytes: 1, topics, forgottenTopicsData: [], keepsTombstones };
+      const { responses } = await world.kafka(world.leader).ask(fetch, 12, request);
+      const batches = splitBatches(responses[0]?.partitions[0]?.records ?? new Uint8Array());
+      return batches.map(({ header }) => `${header.baseOffset}: ${isControl(header) ? 'marker' : header.recordCount}`);
+    };
+    expect(await fetched(0)).toEqual(['0: 1', '1: 0', '2: 0']);
+    expect(await fetched(1)).toEqual(['3: marker']);
+    expect(await fetched(1, true)).toEqual(['1: 0', '2: 0']);
   });
 
   test('a conflict with a record that is not replicated is not told', async () => {

@@ -9,6 +9,7 @@ import { notLedHere } from '../requests/leadership.ts';
 import { type FetchRejection, interruption, readableEnd, readFault, startFetch } from '../requests/reading/fetch.ts';
 import { ReadReplicas } from '../requests/reading/read-replicas.ts';
 import type { TurnTask } from '../turn.ts';
+import { withoutBareGaps } from './conflict-gaps.ts';
 import type { WantedPartition } from './fetch-sessions.ts';
 import { hasKafkaListener, type KafkaContext, topicFor } from './kafka-context.ts';
 import type { KafkaCall } from './kafka-handler.ts';
@@ -101,6 +102,11 @@ export class PartitionFetch implements PartitionReader {
 
   get position(): number {
     return this.#cursor?.position ?? this.wanted.offset;
+  }
+
+  /** The batches of the response. */
+  get records(): readonly Uint8Array[] {
+    return this.#owner.recordsOf(this);
   }
 
   /** Whether the response has only offsets, and nothing else can follow before the replica changes. */
@@ -214,6 +220,12 @@ export class Fetching implements TurnTask {
     if (this.#isClosed) return;
     this.#dirty.add(partition);
     this.#context.requests.turn.send(this);
+  }
+
+  recordsOf({ partition, parts }: PartitionFetch): readonly Uint8Array[] {
+    // A reader that copies the partition needs its batches as they are.
+    const isAsStored = this.#bounds.keepsTombstones || partition?.config.keyIndex === 'none';
+    return isAsStored ? parts : withoutBareGaps(parts, this.#context.requests.checksum);
   }
 
   cursorOf(of: PartitionFetch): LogCursor {

@@ -130,7 +130,7 @@ function partitionData(of: PartitionFetch, hints: LeaderHints, isCommittedOnly: 
     logStartOffset: partition?.history.startOffset ?? -1,
     abortedTransactions,
     ...(readInstead !== undefined && { preferredReadReplica: readInstead }),
-    records: of.parts,
+    records: of.records,
     ...(partition && cleanOffset !== undefined && { purge: { ...partition.history.purge, cleanOffset } }),
   };
 }
