@@ -137,7 +137,8 @@ async function prepare([row, , { after, isNew = false } = {}]: Probe): Promise<S
 /** Returns the response as JSON. */
 async function respond([, send]: Probe, scene: Scene): Promise<string> {
   try {
-    return JSON.stringify(await send(scene));
+    // The broker's time differs between any two responses.
+    return JSON.stringify(await send(scene), (name, value) => (name === 'wallMs' ? undefined : value));
   } catch (error) {
     if (!(error instanceof RequestError)) throw error;
     return JSON.stringify({ errorCode: errorNumber(error.code), message: error.message });
