@@ -91,6 +91,7 @@ export {
   JOB_TICK,
   jobIdProblem,
   LETTER_ORIGIN,
+  parseJobExpiry,
   QUEUE_FULL,
   SCHEDULE_TOPIC,
   withoutJobHeaders,

@@ -27,6 +27,11 @@ export const LETTER_ORIGIN = '__dlq.errors.topic';
 /** The headers that exempt a record from the check of its id: it is a resent job or a dead letter. */
 export const JOB_COPY_HEADERS: readonly string[] = [JOB_RESENT, LETTER_ORIGIN];
 
+/** Returns the time in {@link JOB_EXPIRES}; undefined if it cannot be read. */
+export function parseJobExpiry(text: string): number | undefined {
+  return /^\d{1,15}$/.test(text) ? Number(text) : undefined;
+}
+
 /** Returns the headers without those that name, address or delay one job. Passed on, they would affect another. */
 export function withoutJobHeaders(headers: readonly RecordHeader[]): RecordHeader[] {
   return headers.filter(({ name }) => !name.startsWith('__job.') && name !== DELIVER_AT && name !== DELIVER_AFTER);

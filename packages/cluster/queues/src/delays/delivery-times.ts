@@ -4,10 +4,12 @@ import {
   DELIVER_AFTER,
   DELIVER_AT,
   isAppendTime,
+  JOB_EXPIRES,
   JOB_GROUP,
   LETTER_ORIGIN,
   parseDeliverAfter,
   parseDeliverAt,
+  parseJobExpiry,
 } from '@moldau/records';
 import type { ReadRecords } from './delayed-runs.ts';
 
@@ -15,7 +17,7 @@ import type { ReadRecords } from './delayed-runs.ts';
 const RECORDS_PER_STEP = 10_000;
 
 /** Other headers are skipped without decoding their names. */
-const NAME_LENGTHS = [DELIVER_AT, DELIVER_AFTER, JOB_GROUP, LETTER_ORIGIN].map(({ length }) => length);
+const NAME_LENGTHS = [DELIVER_AT, DELIVER_AFTER, JOB_EXPIRES, JOB_GROUP, LETTER_ORIGIN].map(({ length }) => length);
 
 /** A header that should delay its record, but has a value that cannot be read. */
 export interface UnreadableDelay {
@@ -30,6 +32,8 @@ export interface ReadOptions {
   readonly onUnreadable?: (delay: UnreadableDelay) => void;
   /** Called for each record that has a key. */
   readonly onKey?: ((offset: Offset, key: Uint8Array) => void) | undefined;
+  /** Called for each record that expires, with the Unix time. */
+  readonly onExpiry?: (offset: Offset, expiresMs: number) => void;
   /** Called for each record. `share` is its part of the batch's bytes, from 0 to 1. */
   readonly onRecord?: (offset: Offset, due: ReadRecords['due'], share: number) => void;
 }
@@ -89,9 +93,10 @@ export function* deliveryTimes(
 function dueOf(
   reader: ByteReader,
   { offset, timestampMs }: { readonly offset: Offset; readonly timestampMs: number },
-  { group, onUnreadable }: ReadOptions,
+  { group, onUnreadable, onExpiry }: ReadOptions,
 ): ReadRecords['due'] {
   let dueMs = 0;
+  let expiresMs: number | undefined;
   let [isForOthers, isLetter] = [false, false];
   for (let count = reader.varint(); count > 0; count--) {
     const nameBytes = reader.varint();
@@ -105,6 +110,7 @@ function dueOf(
     const value = valueBytes < 0 ? '' : decodeText(reader.bytes(valueBytes));
     isLetter ||= name === LETTER_ORIGIN;
     if (name === JOB_GROUP) isForOthers = group !== undefined && value !== '' && value !== group;
+    if (name === JOB_EXPIRES) expiresMs = parseJobExpiry(value);
     if (name !== DELIVER_AT && name !== DELIVER_AFTER) continue;
     const ms = name === DELIVER_AT ? parseDeliverAt(value) : parseDeliverAfter(value);
     if (ms !== undefined) dueMs = name === DELIVER_AT ? ms : Math.max(0, timestampMs) + ms;
@@ -113,6 +119,7 @@ function dueOf(
     if (isMisread) onUnreadable?.({ offset, header: name, value });
   }
   if (isForOthers && !isLetter) return 'absent';
+  if (expiresMs !== undefined && !isLetter) onExpiry?.(offset, expiresMs);
   return Number.isSafeInteger(dueMs) ? dueMs : 0;
 }
 

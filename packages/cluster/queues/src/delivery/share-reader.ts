@@ -1,11 +1,13 @@
 import { type Offset, RequestError } from '@moldau/base';
 import { isAborted, type ReadResult } from '@moldau/log';
+import { allowsExpiredJobs } from '@moldau/metadata';
 import { type BatchAt, batchEndOffset, splitBatches } from '@moldau/records';
 import type { Partition } from '../broker-view.ts';
 import type { ReadRecords } from '../delays/delayed-runs.ts';
 import { readBatch } from '../delays/read-batch.ts';
 import { type KeyedRecord, keyHash } from '../order/key-order.ts';
 import type { SharePartition } from '../state/share-partition.ts';
+import { Expiries, type ExpiringJob } from './expiries.ts';
 import type { ShareContext } from './share-context.ts';
 import type { ShareWarnings } from './share-warnings.ts';
 
@@ -35,6 +37,7 @@ export class ShareReader {
   recordBytes: number = READ_BYTES_MAX;
   readonly #context: ShareContext;
   readonly #of: Owner;
+  readonly #expiries = new Expiries();
 
   constructor(context: ShareContext, of: Owner) {
     this.#context = context;
@@ -92,6 +95,14 @@ export class ShareReader {
       throw new RequestError('OFFSET_NOT_AVAILABLE', `the log has no batch at offset ${from} yet; try again`);
   }
 
+  /** Ends the expired jobs in batches that are about to be delivered. Returns whether there were any. */
+  endExpired(state: SharePartition, batches: ReadBatches['batches']): boolean {
+    const { clock, image } = this.#context.broker;
+    if (!allowsExpiredJobs(image().features)) return false;
+    const wallMs = clock.wallMs();
+    return batches.filter(({ header }) => this.#expiries.end(state, header.baseOffset, wallMs)).length > 0;
+  }
+
   #examine(
     state: SharePartition,
     { from, until }: Record<'from' | 'until', Offset>,
@@ -108,6 +119,7 @@ export class ShareReader {
     const later: Promise<void>[] = [];
     const isNew = (offset: Offset): boolean => state.isNew(offset);
     const keys: (KeyedRecord[] | undefined)[] = [];
+    const expiring: (ExpiringJob[] | undefined)[] = [];
     const times = batches.map((batch, index): readonly ReadRecords[] => {
       const end = batchEndOffset(batch.header);
       if (state.hasRead(batch.header.baseOffset, end)) return [];
@@ -117,6 +129,10 @@ export class ShareReader {
       const known = readBatch(this.#context.broker, batch.part, batch, {
         group: groupId,
         onKey: keyed && ((offset, key) => keyed.push({ offset, key: keyHash(key) })),
+        onExpiry: (offset, expiresMs) => {
+          expiring[index] ??= [];
+          expiring[index].push({ offset, expiresMs });
+        },
         onUnreadable: (delay) => {
           if (isNew(delay.offset)) warnings.unreadable(delay);
         },
@@ -139,6 +155,8 @@ export class ShareReader {
         const keyed = keys[index];
         if (keyed !== undefined) state.readKeys({ first: next, end: batchEndOffset(header) }, keyed);
         next = batchEndOffset(header);
+        const jobs = expiring[index];
+        if (jobs !== undefined) this.#expiries.note(state, { first: header.baseOffset, end: next }, jobs);
       }
       onRead();
       return { from, read, batches };

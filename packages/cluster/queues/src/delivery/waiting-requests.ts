@@ -326,6 +326,8 @@ export class WaitingRequests {
 
   /** Acquires the records for the first request that still wants some. */
   #deliverBatches({ from, read, batches }: ReadBatches): void {
+    const { state } = this.#owner;
+    if (state !== undefined && this.#reader.endExpired(state, batches)) this.#context.broker.turn.send(this.#owner);
     const { lastAttempt } = this;
     for (const [request, sinceMs] of this.#queue) {
       const allowed = this.#lastAttempts.allowed(request, lastAttempt !== undefined);
@@ -350,8 +352,7 @@ export class WaitingRequests {
         claimant: request.claimant,
         ...(isWholeBatches && { batchEnds }),
       };
-      const acquired =
-        recordsMax === 0 ? [] : (this.#owner.state?.acquire(request.memberId, of, shareNow(this.#context)) ?? []);
+      const acquired = recordsMax === 0 ? [] : (state?.acquire(request.memberId, of, shareNow(this.#context)) ?? []);
       this.#isSkipping = acquired.length === 0;
       // The request keeps its place. The records wait for their time, or were read for a later request.
       if (acquired.length === 0 && lastAttempt !== undefined) continue;

@@ -102,6 +102,31 @@ test.each([
   }),
 );
 
+test('request: a result may be undefined if its schema allows that', () =>
+  world.asAdmin(async (client) => {
+    const declared = defineQueue('optional', { value: string(), result: z.string().nullish() });
+    const results = { none: undefined, null: null, empty: '' };
+    client.worker(declared, {}, ({ value }) => results[value]);
+    for (const [name, result] of Object.entries(results))
+      expect(await client.queue(declared).request(name)).toBe(result);
+  }));
+
+test('request: jobs that have expired while they waited do not use up the rate limit', () =>
+  world.asAdmin(async (client, ports) => {
+    const declared = queueOf('limited', { rateLimit: { jobs: 5, per: '1s' } });
+    let runs = 0;
+    await client.worker(declared, {}, () => `${++runs}`).ready;
+    const gone = connect(ports);
+    const burst = Array.from({ length: 300 }, () => codeOf(gone.queue(declared).request('job', { timeout: '2s' })));
+    await sleep(ports, 1_000);
+    await gone.close();
+    await Promise.all(burst);
+    const queue = client.queue(declared);
+    await queue.request('fresh', { timeout: '4s' });
+    await until(ports, async () => (await queue.counts()).running === 0);
+    expect(await queue.counts()).toMatchObject({ waiting: 0, expired: 301 - runs, failed: 0 });
+  }));
+
 test('request: without a worker the job expires unrun, and holds back no job of its key', () =>
   world.asAdmin(async (client) => {
     const declared = queueOf('unserved', { orderBy: 'key' });

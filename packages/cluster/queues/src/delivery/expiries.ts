@@ -1,0 +1,47 @@
+import type { Offset } from '@moldau/base';
+import type { SharePartition } from '../state/share-partition.ts';
+
+/** Maximum number of jobs whose expiry a partition remembers: about 1 MB. Workers expire the others when they get them. */
+const JOBS_MAX = 20_000;
+
+export interface ExpiringJob {
+  readonly offset: Offset;
+  /** Unix time. */
+  readonly expiresMs: number;
+}
+
+/** Ends expired jobs before a delivery, where each would cost a permit of the rate limit and a turn of a worker. Pure. */
+export class Expiries {
+  /** By the base offset of their batch, in the order of reading. */
+  readonly #batches = new Map<Offset, { readonly end: Offset; readonly jobs: readonly ExpiringJob[] }>();
+  #count = 0;
+
+  /** Remembers the jobs of a batch. It forgets finished batches, and the oldest if there are too many. */
+  note(state: SharePartition, { first, end }: Record<'first' | 'end', Offset>, jobs: readonly ExpiringJob[]): void {
+    this.#forget(first);
+    for (const [oldest, batch] of this.#batches) {
+      if (batch.end > state.startOffset && this.#count + jobs.length <= JOBS_MAX) break;
+      this.#forget(oldest);
+    }
+    this.#batches.set(first, { end, jobs });
+    this.#count += jobs.length;
+  }
+
+  /** Ends the jobs of a batch that wait, and have expired. Returns whether there were any. */
+  end(state: SharePartition, baseOffset: Offset, wallMs: number): boolean {
+    let hasEnded = false;
+    for (const { offset, expiresMs } of this.#batches.get(baseOffset)?.jobs ?? []) {
+      if (expiresMs > wallMs || offset < state.startOffset) continue;
+      const [job] = state.unfinished(offset);
+      if (job?.first !== offset || job.kind !== 'waiting' || !state.mayAlter(offset, 'expire')) continue;
+      state.alter(offset, 'expire');
+      hasEnded = true;
+    }
+    return hasEnded;
+  }
+
+  #forget(baseOffset: Offset): void {
+    this.#count -= this.#batches.get(baseOffset)?.jobs.length ?? 0;
+    this.#batches.delete(baseOffset);
+  }
+}
