@@ -60,6 +60,18 @@ test('lease: a frozen holder is replaced after its duration, and sees that befor
   expect(await second.outcome).toBe('no error');
 });
 
+test('lease: a caller with a short timeout gives up on a holder that lives, and replaces one that is dead', async (scene) => {
+  const [holder, other] = [await scene.app(), await scene.app()];
+  await hold(scene, holder).began;
+  const tryOnce = () => codeOf(other.client.lease(scene.name, () => 1, { timeoutMs: 200 }));
+  const startMs = scene.nowMs;
+  expect(await tryOnce()).toBe('TIMED_OUT');
+  expect(scene.nowMs - startMs).toBeLessThan(1_000);
+  holder.machine.kill();
+  await scene.wait(10_000);
+  expect(await tryOnce()).toBe('no error');
+});
+
 test('lease: a holder that hears nothing stops before the next one begins', async (scene) => {
   const [deaf, other] = [await scene.app(), await scene.app()];
   const first = hold(scene, deaf);

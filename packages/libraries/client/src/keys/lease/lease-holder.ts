@@ -14,6 +14,8 @@ const RELIED_SHARE = 0.9;
 const RENEWAL_SHARE = 0.25;
 /** The pauses between the looks of a contender. The longest is the delay after a release. */
 const LOOKS = { msMin: 10, msMax: 200 };
+/** Time for the calls that replace a silent holder. */
+const TAKEOVER_MS = 5_000;
 /** A release only saves the next holder some time, so its caller does not wait long. */
 const RELEASE_MS_MAX = 5_000;
 
@@ -53,22 +55,27 @@ export class LeaseHolder {
   }
 
   /** Waits for the lease, and returns its token. @throws MoldauError TIMED_OUT, ABORTED, CLOSED, and lasting rejections */
-  async acquire(deadline: Deadline): Promise<bigint> {
+  async acquire(given: Deadline): Promise<bigint> {
     const { clock, timers, random } = this.#ports;
     const looks = new Backoff(random, LOOKS);
     let seen: { readonly version: string; readonly sinceMs: number } | undefined;
+    let deadline = given;
     for (;;) {
       await this.#attempt(async () => {
         const found = await this.#read(limitsOf(deadline));
-        if (found !== null && found.version !== seen?.version)
+        if (found !== null && found.version !== seen?.version) {
+          // Only a renewal shows that the holder lives. Callers that never stayed for the duration would never replace one.
+          const timeoutMs = Math.max(given.leftMs, found.value.durationMs + TAKEOVER_MS);
+          deadline = seen === undefined ? new Deadline(this.#ports, { signal: given.signal, timeoutMs }) : given;
           seen = { version: found.version, sinceMs: clock.nowMs() };
+        }
         const isOver = (): boolean => clock.nowMs() - (seen?.sinceMs ?? Infinity) >= (found?.value.durationMs ?? 0);
         const isFree = found === null || (this.#own === undefined ? isOver() : !this.#isFresh);
         if (isFree) await this.#claim(found?.version ?? null, limitsOf(deadline));
       });
       if (this.#own !== undefined && this.#isFresh) return tokenOf(this.#own.version);
       const waitMs = looks.next();
-      if (waitMs >= deadline.leftMs) throw deadline.late(`the lease ${this.#name} was not acquired`, this.#lastFailure);
+      if (waitMs >= deadline.leftMs) throw given.late(`the lease ${this.#name} was not acquired`, this.#lastFailure);
       await delay(timers, waitMs, deadline.signal);
     }
   }

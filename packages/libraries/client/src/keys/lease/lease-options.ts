@@ -27,7 +27,10 @@ export interface LeaseOptions {
   readonly durationMs?: number | undefined;
   /** The topic of the leases, for which the login needs Read and Write. Default `moldau-leases`. */
   readonly topic?: string | undefined;
-  /** Maximum time to wait for the lease, in ms. Default: no limit. */
+  /**
+   * Time to wait for the lease, in ms. Default: no limit. The wait goes on until the holder has renewed the lease once, so
+   * that a dead one is replaced. For a hard limit, use `signal`.
+   */
   readonly timeoutMs?: number | undefined;
   /** Ends the wait for the lease. Later it aborts the signal of the function. */
   readonly signal?: AbortSignalLike | undefined;

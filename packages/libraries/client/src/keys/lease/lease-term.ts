@@ -67,7 +67,8 @@ export class LeaseTerm {
   }
 
   #check(): void {
-    if (this.#holder.leftMs <= 0) this.#lose('it was not renewed in time', this.#holder.lastFailure);
+    if (this.#holder.leftMs <= 0)
+      this.#lose('an outage, a stall or a quota has delayed its renewal', this.#holder.lastFailure);
   }
 
   #lose(why: string, cause: unknown): void {
