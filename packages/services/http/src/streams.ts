@@ -2,11 +2,15 @@
  * Responses that are written while they are made. The source is asked for its next part only when the client has taken
  * the earlier ones, so a slow client holds up the source and uses no memory.
  */
+import { setImmediate } from 'node:timers/promises';
 import { assert } from '@moldau/base';
 import type { HttpContext } from './env.ts';
 import { errorBody } from './http-error.ts';
 import { stringifyJson } from './json/stringify-json.ts';
 import { reportFailure } from './server/report-failure.ts';
+
+/** Time after which a stream lets other requests run. A source in memory and a fast client would never wait. */
+const TURN_MS = 2;
 
 /** One server-sent event. */
 export interface ServerEvent {
@@ -52,9 +56,12 @@ export function textStream(
   const parts = source[Symbol.asyncIterator]();
   let timer: NodeJS.Timeout | undefined;
   let isCancelled = false;
+  let turnEndMs = performance.now() + TURN_MS;
   const body = new ReadableStream<Uint8Array>(
     {
       async pull(controller) {
+        if (performance.now() > turnEndMs) turnEndMs = await setImmediate().then(() => performance.now() + TURN_MS);
+        if (isCancelled) return;
         if (heartbeat !== undefined)
           timer = setInterval(() => {
             if (controller.desiredSize === 0) controller.enqueue(Buffer.from(heartbeat));

@@ -175,3 +175,21 @@ describe('http server', () => {
     expect((await reply).text).toBe('"done"');
   });
 });
+
+test('a stream whose source never waits lets timers run', async () => {
+  let hasTicked = false;
+  const app = new Hono<HttpEnv>().get('/', (c) =>
+    eventStream(c, async function* () {
+      setTimeout(() => {
+        hasTicked = true;
+      });
+      // All of it fits into the buffer of the socket.
+      for (let count = 0; count < 100 && !hasTicked; count++) {
+        Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 1);
+        yield { data: count };
+      }
+      yield { data: { hasTicked } };
+    }),
+  );
+  expect((await (await serve(app)).ask('GET', '/')).text).toContain('{"hasTicked":true}');
+});
