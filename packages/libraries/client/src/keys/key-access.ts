@@ -1,4 +1,5 @@
 import { type AbortSignalLike, present, utf8Encode } from '@moldau/base';
+import type { KeyRecord } from '@moldau/proto';
 import { IF_VERSION, NO_VERSION, type RecordData, VERSION_OF_PREVIOUS } from '@moldau/records';
 import { MoldauError } from '../core/base/errors.ts';
 import { LinkedAbortController, throwIfAborted } from '../core/base/waiting.ts';
@@ -19,6 +20,15 @@ export interface Append {
   readonly ifVersion: string | null;
 }
 
+/** What an update has read of its key. */
+export interface KeyState {
+  /** The version after which the records begin. */
+  readonly after: string | null;
+  readonly records: readonly KeyRecord[];
+  readonly partition: number;
+  readonly version: string | null;
+}
+
 /** The producer gives up a little before a call with the default time does, because it knows whether it has sent anything. */
 const DELIVERY_TIMEOUT_MS = KEY_TIMEOUT_MS - 1_000;
 /** A lost response leaves time for two more attempts. */
@@ -35,7 +45,7 @@ const NO_HOOK: RecordHook = {
 export class KeyAccess {
   readonly context: Omit<ProducerContext, 'hook'>;
   readonly reader: KeyReader;
-  readonly turns: Turns = new Turns();
+  readonly turns: Turns<KeyState> = new Turns();
   readonly #closed = new LinkedAbortController();
   #producer: Producer | undefined;
 

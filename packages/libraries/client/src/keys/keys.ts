@@ -20,7 +20,7 @@ import { type ProducerRecord, withOwnBytes } from '../core/records/record.ts';
 import { encodeTypedRecord } from '../core/typed/typed-record.ts';
 import type { DeclaredTopic } from '../core/typed/typed-topic.ts';
 import { Deadline } from './deadline.ts';
-import type { KeyAccess } from './key-access.ts';
+import type { KeyAccess, KeyState } from './key-access.ts';
 import type { KeyAnswer } from './key-reader.ts';
 import type {
   AppendOptions,
@@ -31,6 +31,7 @@ import type {
   StoredRecord,
   UpdateOptions,
 } from './key-types.ts';
+import type { Handover } from './turns.ts';
 
 const HISTORY_OPTIONS: KnownOptions<keyof HistoryOptions> = { names: { ...CALL_OPTIONS.names, after: true } };
 const UPDATE_OPTIONS: KnownOptions<keyof UpdateOptions> = { names: { ...HISTORY_OPTIONS.names, headers: true } };
@@ -43,13 +44,6 @@ const CONFLICT_BACKOFF = { msMin: 2, msMax: 500 };
 /** The most that `update` holds of one history. Each record counts with {@link RECORD_BYTES} besides its value. */
 const HISTORY_BYTES_MAX = 256 * 1024 * 1024;
 const RECORD_BYTES = 200;
-
-/** What an update has read of its key. */
-interface KeyState {
-  readonly records: readonly KeyRecord[];
-  readonly partition: number;
-  readonly version: string | null;
-}
 
 /**
  * Reads and changes single keys of a topic with `keyIndex`. Created by `client.keys(...)`. Each read sees all writes that
@@ -115,8 +109,9 @@ export class Keys<Key = Uint8Array, Value = Uint8Array, ReadValue = Value> {
    * gets the key's history, or a list with its last value; for a new or deleted key, an empty list. If it returns no value,
    * nothing is written, and the result is null. The updates of one client for one key take turns.
    *
-   * @throws the error of the function; MoldauError CONFLICT only if `after` is not in the history; OUTCOME_UNKNOWN if the
-   * last values may have been written. The function does not run again then
+   * @throws the error of the function; MoldauError CONFLICT only if `after` is not in the history; INVALID_CONFIG if the
+   * topic has another `keyIndex` than its declaration; OUTCOME_UNKNOWN if the last values may have been written. The
+   * function does not run again then
    */
   async update(key: Key, decide: Decide<Value, ReadValue>, options: UpdateOptions = {}): Promise<AppendResult | null> {
     this.#begin('keys.update', options, UPDATE_OPTIONS);
@@ -128,7 +123,9 @@ export class Keys<Key = Uint8Array, Value = Uint8Array, ReadValue = Value> {
       const deadline = new Deadline(context.ports, { signal, timeoutMs: options.timeoutMs });
       const bytes = await this.#encodeKey(key, deadline);
       const name = `${this.#topic.name} ${base64Encode(bytes)}`;
-      return await turns.run(name, deadline, () => this.#update(bytes, decide, options, deadline));
+      return await turns.run(name, deadline, (handover) =>
+        this.#update(bytes, decide, options, { deadline, handover }),
+      );
     } finally {
       signal.unlink();
     }
@@ -138,14 +135,16 @@ export class Keys<Key = Uint8Array, Value = Uint8Array, ReadValue = Value> {
     key: Uint8Array,
     decide: Decide<Value, ReadValue>,
     options: UpdateOptions,
-    deadline: Deadline,
+    { deadline, handover }: { readonly deadline: Deadline; readonly handover: Handover<KeyState> },
   ): Promise<AppendResult | null> {
     const { timers, random } = this.#access.context.ports;
     const topic = this.#topic.name;
     const backoff = new Backoff(random, CONFLICT_BACKOFF);
-    let state: KeyState | undefined;
+    const after = options.after ?? null;
     for (let attempts = 1; ; attempts++) {
-      state = await this.#readState(key, state, options.after ?? null, deadline);
+      const known = handover.left?.after === after ? handover.left : undefined;
+      const state = await this.#readState(key, known, after, deadline);
+      handover.left = state;
       if (state !== undefined) {
         const values = await deadline.wait(this.#decide(decide, state), 'the function of update has not ended');
         if (values.length === 0) return null;
@@ -179,11 +178,17 @@ export class Keys<Key = Uint8Array, Value = Uint8Array, ReadValue = Value> {
     after: string | null,
     deadline: Deadline,
   ): Promise<KeyState | undefined> {
-    if (after === null && (await this.#access.indexOf(this.#topic.name, key, deadline)) === 'last') {
-      const { records, partition } = await this.#read(key, undefined, deadline);
-      return { records, partition, version: lastVersion(records) ?? null };
+    const { name: topic, configs } = this.#topic;
+    const index = await this.#access.indexOf(topic, key, deadline);
+    if ((configs?.['key.index'] ?? index) !== index) {
+      const message = `topic ${topic} has key.index=${index}, so update would get other values than its declaration says: correct keyIndex, or use a new topic`;
+      throw new MoldauError('INVALID_CONFIG', message, { topic });
     }
-    const reading = this.#readHistory(key, known ?? { records: [], partition: -1, version: after }, deadline);
+    if (after === null && index === 'last') {
+      const { records, partition } = await this.#read(key, undefined, deadline);
+      return { after, records, partition, version: lastVersion(records) ?? null };
+    }
+    const reading = this.#readHistory(key, known ?? { after, records: [], partition: -1, version: after }, deadline);
     return await (after === null ? unlessError('CONFLICT', reading) : reading);
   }
 
@@ -197,7 +202,7 @@ export class Keys<Key = Uint8Array, Value = Uint8Array, ReadValue = Value> {
           `the history takes over ${HISTORY_BYTES_MAX} bytes: keep a snapshot, and give its version as after`,
         );
     }
-    return { records, partition, version: lastVersion(records) ?? known.version };
+    return { after: known.after, records, partition, version: lastVersion(records) ?? known.version };
   }
 
   async *#pages(key: Uint8Array, first: string | null, deadline: () => Deadline): AsyncGenerator<KeyAnswer, void> {

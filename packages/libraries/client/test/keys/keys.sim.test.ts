@@ -60,6 +60,26 @@ test('keys: of 100 racing withdrawals in 25 clients, exactly those that fit are 
   expect(sum(await valuesOf(keys, 'k'))).toBe(20);
 });
 
+test('keys: updates that wait for each other read each record of the history once', async (scene) => {
+  const app = await scene.app();
+  const keys = app.client.keys(await scene.topic({ keyIndex: 'history' }));
+  let readCount = 0;
+  app.wire.onResponse = (method, response: ReadKeysResponse) => {
+    if (method === 'ReadKeys') for (const { records } of response.results) readCount += records.length;
+    return response;
+  };
+  await Promise.all(range(30).map((at) => keys.update('k', (values) => [at === 10 ? null : String(values.length)])));
+  expect(readCount).toBeLessThanOrEqual(30);
+  expect(await valuesOf(keys, 'k')).toEqual(range(19).map(String));
+});
+
+test('keys: an update fails if the topic keeps less than its declaration says', async (scene) => {
+  const { name } = await scene.topic({ keyIndex: 'last' });
+  const keys = scene.operator.keys(defineTopic(name, { value: string(), keyIndex: 'history' }));
+  expect(await codeOf(keys.update('k', () => ['1']))).toBe('INVALID_CONFIG');
+  expect(await keys.get('k')).toBeNull();
+});
+
 test('keys: none of 100 racing clients starves', async (scene) => {
   const counters = await scene.topic({ keyIndex: 'last' });
   const apps = await Promise.all(range(100).map(() => scene.app()));

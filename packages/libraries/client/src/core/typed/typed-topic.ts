@@ -3,6 +3,7 @@ import { checkChoice, checkNumber, checkObject } from '../base/checks.ts';
 import { MoldauError } from '../base/errors.ts';
 import { checkTopicName } from '../base/topic-name.ts';
 import { string } from '../records/codec.ts';
+import { indexedKey } from './indexed-key.ts';
 import { schemaPart } from './schema-codec.ts';
 import type { JsonSchema, StandardSchema } from './standard-schema.ts';
 import type { SchemaPart, TopicPart } from './topic-part.ts';
@@ -28,7 +29,8 @@ export interface TopicDefinition<Key, Value> extends TopicLayout {
   readonly value: Value;
   /**
    * Sets the config `key.index`, which `client.keys` needs. `last` keeps the last record of each key, and `history` all its
-   * records until a tombstone erases them. It cannot change once the topic exists. Default: no index.
+   * records until a tombstone erases them. It cannot change once the topic exists. Keys that are JSON then have sorted properties
+   * and no schema id. Default: no index.
    */
   readonly keyIndex?: 'last' | 'history' | undefined;
   /** What is registered, unchanged. Default: what the schema gives by Standard JSON Schema. */
@@ -122,9 +124,14 @@ export function defineTopic(
   if (keyIndex !== undefined && (configs?.['key.index'] ?? keyIndex) !== keyIndex)
     throw invalid(name, 'keyIndex and the config key.index differ: leave the config out');
   checkJsonSchemas(jsonSchema);
+  const isIndexed = (keyIndex ?? configs?.['key.index'] ?? 'none') !== 'none';
+  if (isIndexed && jsonSchema.key !== undefined)
+    throw invalid(name, 'the keys of a topic with keyIndex are not registered: leave jsonSchema.key out');
+  const keyField = { topic: name, part: 'key' } as const;
+  const keyPart = partOf(key, jsonSchema.key, keyField);
   const topic: DeclaredTopic & Pick<TypedTopic, 'has'> = {
     name,
-    key: partOf(key, jsonSchema.key, { topic: name, part: 'key' }),
+    key: isIndexed ? indexedKey(keyPart, keyField) : keyPart,
     value: partOf(value, jsonSchema.value, { topic: name, part: 'value' }),
     partitions,
     replicationFactor,
