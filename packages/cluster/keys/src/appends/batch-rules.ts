@@ -27,7 +27,10 @@ export function batchRejection({ batches }: RecordBatches): ProduceRejection | u
   if (first === undefined || batches.length > 1)
     return rejection('INVALID_RECORD', 'a topic with key.index takes one batch per partition at a time');
   if (isTransactional(first.header))
-    return rejection('INVALID_RECORD', 'a topic with key.index takes no transactions: write without one');
+    return rejection(
+      'INVALID_RECORD',
+      "a topic with key.index takes no transactions: write without one (in a stream application: guarantee 'at-least-once')",
+    );
   if (first.header.recordCount <= RECORDS_MAX) return undefined;
   return rejection('MESSAGE_TOO_LARGE', `a topic with key.index takes at most ${RECORDS_MAX} records in a batch`);
 }

@@ -37,7 +37,7 @@ export async function consumeKey(
   const indexed = await lookUp(context, wanted, { isRequired: (after ?? last) !== undefined });
   if (indexed === undefined) {
     context.note(
-      `${topic} has no key.index, so its records are scanned${options.partitions ? '' : '; -p reads fewer partitions'}`,
+      `the records of ${topic} are scanned, because a read by key needs key.index and gRPC${options.partitions ? '' : '; -p reads fewer partitions'}`,
     );
     const places = await placesOf(context, [topic], options.partitions, start, isolation);
     return await printPlaces(context, places, recordPrinter(context, format), {
