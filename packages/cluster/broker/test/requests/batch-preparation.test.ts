@@ -45,7 +45,7 @@ test('batch preparation: the batches of a turn are checked later once the checks
     const results = turn();
     expect(results.map((result) => result instanceof Promise)).toEqual([false, false, false, true, true]);
     expect(await scheduler.settle(Promise.all(results.map((result) => Promise.resolve(result))))).toEqual(
-      Array(5).fill({ ...recordBatches(usualBatch()), hasJobIds: false }),
+      Array(5).fill({ ...recordBatches(usualBatch()), hasJobIds: false, hasConditions: false }),
     );
   }
 });
