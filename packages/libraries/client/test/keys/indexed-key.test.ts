@@ -2,9 +2,10 @@ import { utf8Decode } from '@moldau/base';
 import { expect, test } from 'vitest';
 import { z } from 'zod';
 import { isSchemaPart } from '../../src/core/typed/topic-part.ts';
+import type { Form } from '../../src/core/typed/typed-topic.ts';
 import { defineTopic, json, string } from '../../src/index.ts';
 
-const keyOf = (key, keyIndex: 'last' | undefined) => defineTopic('t', { key, value: string(), keyIndex }).key;
+const keyOf = (key: Form, keyIndex: 'last' | undefined) => defineTopic('t', { key, value: string(), keyIndex }).key;
 const account = z.object({ number: z.int(), bank: z.string().default('x') });
 
 test.each([

@@ -105,7 +105,7 @@ test.each([
 test('request: a result may be undefined if its schema allows that', () =>
   world.asAdmin(async (client) => {
     const declared = defineQueue('optional', { value: string(), result: z.string().nullish() });
-    const results = { none: undefined, null: null, empty: '' };
+    const results: Record<string, string | null | undefined> = { none: undefined, null: null, empty: '' };
     client.worker(declared, {}, ({ value }) => results[value]);
     for (const [name, result] of Object.entries(results))
       expect(await client.queue(declared).request(name)).toBe(result);
