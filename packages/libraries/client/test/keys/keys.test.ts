@@ -13,23 +13,38 @@ const number: StandardSchema<number> = {
   },
 };
 const balances = defineTopic('balances', { key: number, value: number, keyIndex: 'last', partitions: 3 });
+const plain = defineTopic('plain', { key: number, value: number });
 
 let cluster: Cluster;
 
 beforeAll(async () => {
-  cluster = await startCluster({ topics: [balances] });
+  cluster = await startCluster({ topics: [balances, plain] });
 });
 afterAll(() => cluster.close());
 
-test('keys: with a registry they write the bytes of a producer, which a table finds without one', async () => {
+function withRegistry(): Client {
   const registry = { schemaId: () => Promise.resolve(7) };
-  await using client = new Client({ ...partsOf(cluster.client()).ports, registry }, { bootstrap: cluster.bootstrap });
+  return new Client({ ...partsOf(cluster.client()).ports, registry }, { bootstrap: cluster.bootstrap });
+}
+
+test('keys: clients with and without a registry mean the same key, and only values get a schema id', async () => {
+  await using client = withRegistry();
   await client.producer().send(balances, { key: 1, value: 10 });
   const updated = await client.keys(balances).update(1, ([balance = 0]) => [balance + 5]);
   await using table = await cluster.client().table(balances);
   expect(table.get(1)).toMatchObject({ ...updated, value: 15 });
+  expect(await cluster.client().keys(balances).get(1)).toMatchObject({ ...updated, value: 15 });
   await using raw = await client.table(balances.name);
-  expect(raw.entries().map(([key, { value }]) => [unframe(key)?.id, unframe(value)?.id])).toEqual([[7, 7]]);
+  expect(raw.entries().map(([key, { value }]) => [unframe(key)?.id, unframe(value)?.id])).toEqual([[undefined, 7]]);
+});
+
+test('table: without a registry it finds a key that has a schema id', async () => {
+  await using client = withRegistry();
+  await client.producer().send(plain, { key: 1, value: 10 });
+  await using raw = await client.table(plain.name);
+  expect(raw.entries().map(([key]) => unframe(key)?.id)).toEqual([7]);
+  await using table = await cluster.client().table(plain);
+  expect(table.get(1)).toMatchObject({ value: 10 });
 });
 
 test("lease: the platform's signal shows the loss to a function that has blocked the event loop", async () => {
