@@ -130,7 +130,7 @@ describe('gateway produce', () => {
         "415 the Content-Type must be one of application/json, application/x-ndjson, application/jsonl, application/octet-stream, text/plain",
         "422 the value is not base64: check it, or choose another format",
         "400 the query parameter "partition" is unknown: this path has key, partition_id, timestamp, header, key_format, key_subject, key_schema_id, key_message, value_format, value_subject, value_schema_id, value_message, header_format",
-        "413 the body has more than 10000 records: send fewer, or JSON lines without Idempotency-Key",
+        "413 the body has more than 10000 records: send fewer, or JSON lines to /records without Idempotency-Key",
         "413 the body has more than 8388608 bytes: send less in one request",
         "501 the value needs a schema: start this server with --registry URL",
         "422 Subject "T-value" not found. Check its name.",
