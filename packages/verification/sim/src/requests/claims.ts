@@ -89,7 +89,7 @@ function follow(random: SimRandom, { image }: Active): Claim[] {
     clusterId: image.clusterId,
     kind: oneOf(random, ['live', 'catch-up']),
   };
-  const of = { subscription: 1, leaderEpoch, logStart: 0, creditBytes: CREDIT_BYTES };
+  const of = { subscription: 1, leaderEpoch, logStart: 0, round: 0, creditBytes: CREDIT_BYTES };
   const subscribe = { ...of, topicId, partition, replicaIncarnation, logEnd: 0, lastEpoch: -1, damaged: false };
   const none = { subscribe: [], progress: [], unsubscribe: [] };
   return [
