@@ -79,7 +79,7 @@ const SHARED: readonly { readonly name: string; readonly modules: RegExp }[] = [
   {
     name: 'cli',
     modules:
-      /^cli\/(?!src\/(authority\/|connection\/|input\/(cells|small-file|documents|properties|declaration|queue-entry|quotas|quotable|strimzi)|commands\/|moves\/|partitions\/|http\/http-server))/,
+      /^cli\/(?!src\/(authority\/|connection\/|input\/(cells|key\.|small-file|documents|properties|declaration|queue-entry|quotas|quotable|strimzi)|commands\/|moves\/|partitions\/|http\/http-server))/,
   },
   // Without the files that load zod or the gateway, which most commands do not need.
   {
