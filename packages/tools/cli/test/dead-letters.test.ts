@@ -1,4 +1,4 @@
-import { utf8Decode } from '@moldau/base';
+import { HOUR_MS, utf8Decode } from '@moldau/base';
 import { type Client, createClient, defineQueue, defineTopic, json, string } from '@moldau/client';
 import { JOB_GROUP, JOB_ID, withDeadLetterFacts } from '@moldau/records';
 import { streams } from '@moldau/streams';
@@ -18,6 +18,8 @@ afterAll(() => cluster.close());
 const moldau = (...argv: string[]) =>
   runCommand(['-b', cluster.bootstrap.join(), 'dead-letter', ...argv], {}, createClient);
 const items = async (...argv: string[]) => jsonOf((await moldau(...argv, '-o', 'json')).out).items;
+/** Waits for as long as the test may run, so that a slow machine only takes longer. */
+const until = <T>(look: () => T) => expect.poll(look, { timeout: HOUR_MS });
 
 test('dead-letter: failed jobs are listed, previewed, and sent back once, by filter', async () => {
   const value = json<{ to: string }>();
@@ -33,7 +35,7 @@ test('dead-letter: failed jobs are listed, previewed, and sent back once, by fil
   const producer = client.producer({ value });
   const send = (to: string) => producer.send('mails', { value: { to }, headers: { trace: to } }, { delay: 1 });
   await Promise.all(['ann', 'bob', 'nobody'].map(send));
-  await expect.poll(() => items('list', 'dlq.mails'), { timeout: 10_000 }).toHaveLength(3);
+  await until(() => items('list', 'dlq.mails')).toHaveLength(3);
   isDown = false;
   for (const line of ['list mails', 'resend mails', 'list mailers'])
     expect(await moldau(...line.split(' '))).toMatchObject({
@@ -54,7 +56,7 @@ test('dead-letter: failed jobs are listed, previewed, and sent back once, by fil
   expect(await items('resend', 'dlq.mails', '-y', '-g', 'others')).toEqual([]);
   expect(await items('resend', 'dlq.mails', '-y', '--filter', 'value.to == "ann"')).toMatchObject([{ letters: 1 }]);
   expect(await items('resend', 'dlq.mails', '-y', '--search', '421')).toMatchObject([{ letters: 1 }]);
-  await expect.poll(() => done).toEqual(['ann trace=ann', 'bob trace=bob']);
+  await until(() => done).toEqual(['ann trace=ann', 'bob trace=bob']);
   expect(await items('list', 'dlq.mails')).toMatchObject([{ error: expect.stringContaining('550') }]);
   expect(await moldau('resend', 'dlq.mails', '--to', 'elsewhere')).toMatchObject({
     code: 2,
@@ -72,7 +74,7 @@ test('dead-letter: unreadable jobs with one cause are one row of the preview', a
   await using worker = client.worker(defineQueue('unread', { value: json(), retries: 0 }), {}, () => undefined);
   await worker.ready;
   for (const value of 'xx[[') await client.producer({ value: string() }).send('unread', { value });
-  await expect.poll(() => items('list', 'dlq.unread'), { timeout: 10_000 }).toHaveLength(4);
+  await until(() => items('list', 'dlq.unread')).toHaveLength(4);
   expect(await items('resend', 'dlq.unread', '--dry-run')).toMatchObject([{ letters: 2 }, { letters: 2 }]);
 });
 
@@ -83,10 +85,10 @@ test('dead-letter: a job with an id is sent back within the window of ids', asyn
     if (ran.push(offset) === 1) throw new Error('down');
   });
   await client.producer({ value: string() }).send('unique', { value: 'job', headers: { [JOB_ID]: 'a' } });
-  await expect.poll(() => items('list', 'dlq.unique'), { timeout: 10_000 }).toHaveLength(1);
+  await until(() => items('list', 'dlq.unique')).toHaveLength(1);
   expect((await moldau('list', 'dlq.unique')).out).toMatch(/ ID +ORIGIN .* a +unique\/0@0 /s);
   expect((await moldau('resend', 'dlq.unique', '-y')).code).toBe(0);
-  await expect.poll(() => ran, { timeout: 10_000 }).toEqual([0n, 1n]);
+  await until(() => ran).toEqual([0n, 1n]);
 });
 
 test('dead-letter: what cannot be sent back or judged is reported', async () => {
@@ -161,14 +163,14 @@ test('dead-letter: of three queues on one topic only the one that failed gets th
   const { mail, sentAgain } = await sharedTopic('orders');
   await client.admin().alterGroupOffsets('archive', [{ topic: 'orders', partition: 0, offset: 0n }]);
   const worker = client.worker(mail, {}, () => Promise.reject(new Error('down')));
-  await expect.poll(() => items('list', 'dlq.orders-mail'), { timeout: 10_000 }).toHaveLength(1);
+  await until(() => items('list', 'dlq.orders-mail')).toHaveLength(1);
   await worker.close();
   expect((await moldau('resend', 'dlq.orders-mail', '-y')).code).toBe(2);
   expect(await moldau('resend', 'dlq.orders-mail', '-y', '--to', 'orders')).toMatchObject({
     code: 0,
     err: expect.stringContaining('the letters of orders-mail in orders also go to: consumer group archive\n'),
   });
-  await expect.poll(sentAgain).toEqual(['mail']);
+  await until(sentAgain).toEqual(['mail']);
 });
 
 test.each([
@@ -216,9 +218,9 @@ test('dead-letter: a record that a step has dropped is listed and discarded, and
     .count({ store: 'counts' });
   await using _app = await builder.run({ applicationId: 'till', client });
   for (const value of ['tea', 'cake']) await client.producer({ value: string() }).send('sales', { value });
-  await expect
-    .poll(() => items('list', 'till-dead-letters'), { timeout: 15_000 })
-    .toMatchObject(['sales/0@0', 'sales/0@1'].map((origin) => ({ origin, group: 'till', error: 'no-key in counts' })));
+  await until(() => items('list', 'till-dead-letters')).toMatchObject(
+    ['sales/0@0', 'sales/0@1'].map((origin) => ({ origin, group: 'till', error: 'no-key in counts' })),
+  );
   expect(await moldau('resend', 'till-dead-letters', '-y')).toMatchObject({
     code: 2,
     err: expect.stringContaining('would count them twice'),
@@ -229,3 +231,33 @@ test('dead-letter: a record that a step has dropped is listed and discarded, and
   expect(await moldau('discard', 'till-dead-letters', '-y')).toMatchObject({ code: 0 });
   expect(await items('list', 'till-dead-letters')).toEqual([]);
 });
+
+test.each(['last', 'history'])(
+  'dead-letter: a topic with key.index=%s gets the letters that belong there',
+  async (kind) => {
+    const [name, letters] = [`keyed-${kind}`, `dlq.keyed-${kind}`];
+    await cluster.createTopic(name, { partitions: 2, configs: { 'key.index': kind } });
+    await cluster.createTopic(letters, { partitions: 1 });
+    const codecs = { key: string(), value: string() };
+    const write = (key: string | null, topic: string) =>
+      client.producer(codecs).send(letters, { key, value: `of ${topic}`, headers: withDeadLetterFacts([], { topic }) });
+    const stateOf = async (key: string) => (await client.keys(name, codecs).get(key))?.value;
+    const resend = (...argv: string[]) => moldau('resend', letters, '-y', ...argv);
+    await write('ann', 'elsewhere');
+    expect(await resend('--to', name)).toMatchObject({ code: 0, err: expect.stringContaining('may double') });
+    expect(await stateOf('ann')).toBe('of elsewhere');
+
+    await write('bob', name);
+    const refusal = await resend();
+    expect(refusal).toMatchObject({ code: 2, err: expect.stringContaining(kind === 'last' ? 'newer value' : 'twice') });
+    expect(refusal.err).not.toContain('--to-group');
+    expect((await resend('--to', name)).code).toBe(kind === 'last' ? 0 : 2);
+    expect(await stateOf('bob')).toBe(kind === 'last' ? `of ${name}` : undefined);
+    expect((await moldau('discard', letters, '-y')).code).toBe(0);
+
+    await write('eve', 'elsewhere');
+    await write(null, 'elsewhere');
+    expect(await resend('--to', name)).toMatchObject({ code: 2, err: expect.stringContaining('has none') });
+    expect(await stateOf('eve')).toBeUndefined();
+  },
+);

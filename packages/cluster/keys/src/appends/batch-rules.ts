@@ -29,7 +29,7 @@ export function batchRejection({ batches }: RecordBatches): ProduceRejection | u
   if (isTransactional(first.header))
     return rejection(
       'INVALID_RECORD',
-      'a topic with key.index takes no transactions: write without one, and run streams and source connectors at least once',
+      "a topic with key.index takes no transactions, so write at least once: a producer without transactionalId, a stream application with guarantee: 'at-least-once', a source connector with exactly.once.support=disabled",
     );
   if (first.header.recordCount <= RECORDS_MAX) return undefined;
   return rejection('MESSAGE_TOO_LARGE', `a topic with key.index takes at most ${RECORDS_MAX} records in a batch`);

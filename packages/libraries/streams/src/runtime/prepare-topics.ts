@@ -10,7 +10,7 @@ import { openLetterTopic } from './letter-topic.ts';
 import { conflictsOf, decodeManifest, MANIFEST_VERSION, type Manifest } from './manifest.ts';
 import type { Settings } from './options.ts';
 import { type InternalTopic, internalTopics, type KnownTopic, layoutOf, type Plan, TopicNames } from './plan.ts';
-import { createOutputs, sinkCodecsOf } from './prepare-outputs.ts';
+import { createOutputs, outputsWithoutTransactions, sinkCodecsOf } from './prepare-outputs.ts';
 import { readLogs } from './read-logs.ts';
 import { followUndeleted } from './undeleted.ts';
 
@@ -53,6 +53,10 @@ export async function prepareTopics(topology: Topology, settings: Settings): Pro
   const letters = deadLetterTopic ?? names.letters;
   if (topology.subtopologies.some(({ sources }) => sources.some((source) => names.of(source) === letters)))
     reject(applicationId, [`topic ${letters} is a source, so its dead letters would be read again for ever`]);
+  const sinks = topology.subtopologies.flatMap((each) =>
+    each.sinks.flatMap(({ name, isInternal }) => (isInternal ? [] : name)),
+  );
+  reject(applicationId, await outputsWithoutTransactions(sinks, topology, settings));
 
   // An output may be a source too, whose partitions the checks need.
   await createOutputs(newOutputs, settings);

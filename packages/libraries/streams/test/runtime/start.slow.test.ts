@@ -1,3 +1,4 @@
+import { defineTopic } from '@moldau/client';
 import { describe, expect, test } from 'vitest';
 import { type RunOptions, streams, string, topic, tumbling } from '../../src/index.ts';
 import { COUNTS, counting, idsOf, metric, stage, until, WORDS } from './stage.ts';
@@ -155,4 +156,24 @@ test('runtime: invalid options are rejected by name', async () => {
   for (const options of cases)
     await expect(run(counting(), options as RunOptions)).rejects.toThrow(Object.keys(options)[0]);
   await expect(run(counting(), { onBadRecord: 'dead-letter' })).rejects.toThrow('needs a deadLetterTopic');
+});
+
+test('runtime: an output with key.index is refused at the start, and works at least once', async () => {
+  const { run, say, cluster, client, admin } = await stage();
+  await cluster.createTopic('keyed', { configs: { 'key.index': 'history' } });
+  const copying = (output: typeof OTHER) => {
+    const builder = streams();
+    builder.stream(WORDS).to(output);
+    return builder;
+  };
+  const keyed = topic('keyed', string(), string());
+  await expect(run(copying(keyed))).rejects.toThrow(/topic keyed has key.index.* set guarantee: 'at-least-once'/);
+  const declaring = streams();
+  declaring.stream(WORDS).to(defineTopic('declared', { value: string(), keyIndex: 'last' }));
+  await expect(run(declaring, { createOutputTopics: true })).rejects.toThrow('topic declared has key.index');
+  expect(await admin.listTopics()).not.toContain('declared');
+  await expect(run(copying(OTHER), { deadLetterTopic: 'keyed' })).rejects.toThrow('choose another dead-letter topic');
+  await run(copying(keyed), { guarantee: 'at-least-once' });
+  await say('a');
+  await until(async () => (await client.keys('keyed', { key: string(), value: string() }).get('a'))?.value).toBe('a');
 });

@@ -1,6 +1,7 @@
 import { hasOwnLogin } from '@moldau/http';
 import type { RawConfig } from '../sdk/config.ts';
 import { restoredConfig, secretsIn } from '../worker/hidden-settings.ts';
+import { transactionProblems } from '../worker/topic-transactions.ts';
 import { findConnector, type Validation, validateChange } from '../worker/validation.ts';
 import type { WorkerParts } from '../worker/worker-parts.ts';
 
@@ -19,7 +20,7 @@ interface RequestValidation extends Validation {
  * @throws HttpError
  */
 export async function validateRequest(
-  { settings, plugins }: WorkerParts,
+  { settings, plugins, client }: WorkerParts,
   { stored, given }: { readonly stored: RawConfig; readonly given: RawConfig },
 ): Promise<RequestValidation> {
   const wanted = restoredConfig(plugins, given, stored);
@@ -28,7 +29,11 @@ export async function validateRequest(
   const unchangedSecrets = secrets.filter((name) => wanted[name] === stored[name]);
   const needsKey = hasOwnLogin(settings.client) && settings.secretKeys.length === 0;
   const refused = needsKey ? secrets.filter((name) => !unchangedSecrets.includes(name)) : [];
-  if (refused.length === 0) return { ...validation, unchangedSecrets };
-  const problems = { ...Object.fromEntries(refused.map((name) => [name, NO_KEY])), ...validation.problems };
-  return { ...validation, problems, plan: undefined, unchangedSecrets };
+  const problems = {
+    ...Object.fromEntries(refused.map((name) => [name, NO_KEY])),
+    ...(validation.plan?.isExactlyOnce && (await transactionProblems({ client, plugins }, validation.resolved))),
+    ...validation.problems,
+  };
+  const plan = Object.keys(problems).length === 0 ? validation.plan : undefined;
+  return { ...validation, problems, plan, unchangedSecrets };
 }

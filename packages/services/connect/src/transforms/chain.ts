@@ -63,6 +63,14 @@ export function chainParts(raw: RawConfig, plugins: readonly Plugin[]): ConfigPa
   return parts;
 }
 
+/** Returns the plugins that `transforms` names, as far as the worker has them. */
+export function transformsOf(raw: RawConfig, plugins: readonly Plugin[]): Plugin[] {
+  const { transforms = [] } = parseConfig(LISTS, raw).values;
+  return transforms.flatMap(
+    (alias) => findPlugin(plugins, ['transformation'], raw[`transforms.${alias}.type`]?.trim() ?? '') ?? [],
+  );
+}
+
 /** Validates `transforms`, `predicates` and the settings below them. */
 export function checkChain(raw: RawConfig, plugins: readonly Plugin[]): ConfigReview {
   return reviewConfig(chainParts(raw, plugins), raw);

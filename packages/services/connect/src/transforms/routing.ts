@@ -13,7 +13,8 @@ const TOPIC_PATTERN: ConfigField<string> = field.string({
   check: (text) => problemOf(() => compilePattern(text)),
 });
 
-export const ROUTING_TRANSFORMS: readonly TransformPlugin[] = [
+/** No other transform of the worker changes the topic of a record. */
+export const ROUTERS: readonly TransformPlugin[] = [
   defineTransform({
     ...builtIn('transforms.RegexRouter', 'Renames the topics that match a regular expression.'),
     config: {
@@ -53,6 +54,10 @@ export const ROUTING_TRANSFORMS: readonly TransformPlugin[] = [
       };
     },
   }),
+];
+
+export const ROUTING_TRANSFORMS: readonly TransformPlugin[] = [
+  ...ROUTERS,
   defineTransform({
     ...builtIn('transforms.Filter', 'Drops records. Give it a predicate.'),
     config: {},

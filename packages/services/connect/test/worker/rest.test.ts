@@ -239,3 +239,17 @@ describe('REST API', () => {
     expect(await Promise.all(responses)).toEqual([200, 401, 401, 200, 200, 403]);
   });
 });
+
+test('a source that would write transactions to a topic with key.index is refused with the setting to change', async () => {
+  await cluster.createTopic('keyed', { configs: { 'key.index': 'last' } });
+  const create = (name: string, more: object) =>
+    rig.call('POST', '/connectors', { name, initial_state: 'STOPPED', config: { ...source, topic: 'keyed', ...more } });
+  const refusal = { status: 400, body: { message: expect.stringContaining('set exactly.once.support=disabled') } };
+  expect(await create('keyed', {})).toMatchObject(refusal);
+  expect(
+    await create('keyed', { transforms: 'k', 'transforms.k.type': 'ValueToKey', 'transforms.k.fields': 'id' }),
+  ).toMatchObject(refusal);
+  expect((await create('keyed', { 'exactly.once.support': 'disabled' })).status).toBe(201);
+  const router = { 'transforms.r.type': 'RegexRouter', 'transforms.r.regex': '.*', 'transforms.r.replacement': 't' };
+  expect((await create('routed', { transforms: 'r', ...router })).status).toBe(201);
+});

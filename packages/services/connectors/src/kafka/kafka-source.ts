@@ -86,6 +86,7 @@ export const kafkaSource: SourceConnector = defineSource({
   foreign: OTHER_CLIENT_SETTINGS,
   tasksMax: () => Number.MAX_SAFE_INTEGER,
   isExactlyOnce: () => true,
+  topics: (config) => config['source.topics'].map((name) => config['topic.prefix'] + name),
   checkOffset,
   async *poll(context) {
     const { signal, logger } = context;

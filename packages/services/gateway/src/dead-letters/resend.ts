@@ -52,9 +52,15 @@ function plainSender(client: Client, topic: string): LetterSender {
  * Returns a sender with transactions if the caller and the cluster allow them. It has fenced the earlier ones of the topic, so
  * ranges that are read afterwards are final.
  *
+ * @param keyedTopics targets with `key.index`. They take no transactions, so their letters are sent beside them.
  * @throws MoldauError
  */
-export async function openSender(client: Client, topic: string, signal: AbortSignalLike): Promise<LetterSender> {
+export async function openSender(
+  client: Client,
+  topic: string,
+  signal: AbortSignalLike,
+  keyedTopics: readonly string[] = [],
+): Promise<LetterSender> {
   const id = resentGroupOf(topic);
   const producer: Producer = client.producer({ transactionalId: id, compression: COMPRESSION });
   try {
@@ -69,16 +75,39 @@ export async function openSender(client: Client, topic: string, signal: AbortSig
     throw error;
   }
   const committer = groupCommitter(partsOf(client), id, COMMIT_TIMEOUT_MS);
+  const plain = client.producer({ compression: COMPRESSION });
   return {
-    isTransactional: true,
+    isTransactional: keyedTopics.length === 0,
     step: (records, offsets) =>
-      producer.transaction(async (transaction) => {
-        // The offsets go first: workers that read uncommitted records would run the jobs of a step that cannot be stored.
-        await transaction.commitOffsets(committer, offsets);
-        await Promise.all(records.map(([to, record]) => transaction.send(to, record)));
-      }),
-    [Symbol.asyncDispose]: () => producer.close(),
+      producer
+        .transaction(async (transaction) => {
+          // The offsets go first: workers that read uncommitted records would run the jobs of a step that cannot be stored.
+          await transaction.commitOffsets(committer, offsets);
+          await Promise.all(
+            records.map(([to, record]) => (keyedTopics.includes(to) ? plain : transaction).send(to, record)),
+          );
+        })
+        .catch(adviseOfHiddenIndex),
+    async [Symbol.asyncDispose]() {
+      await Promise.all([producer.close(), plain.close()]);
+    },
   };
+}
+
+/** The broker's advice is for programs. @throws the error */
+function adviseOfHiddenIndex(error: unknown): never {
+  if (
+    !(
+      error instanceof MoldauError &&
+      error.code === 'INVALID_RECORD' &&
+      error.message.includes('takes no transactions')
+    )
+  )
+    throw error;
+  const { code, topic } = error;
+  throw new MoldauError(code, `topic ${topic} has key.index: to send letters there, you need DescribeConfigs on it`, {
+    topic,
+  });
 }
 
 /** Where a letter goes. */

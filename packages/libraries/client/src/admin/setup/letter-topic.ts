@@ -32,7 +32,7 @@ export class LetterTopic {
   static async open(client: Owner, topic: NewTopicSpec): Promise<LetterTopic> {
     const isNew = await createTopicIfMissing(client, { ...topic, preferredConfigs: KEEPING });
     if (isNew) await checkRightToLook(client, topic.name);
-    const expires = !isNew && (await endDefaultRetention(client, topic.name));
+    const expires = !isNew && (await adopt(client, topic.name));
     return new LetterTopic(client, topic.name, expires ? Number.POSITIVE_INFINITY : 0);
   }
 
@@ -85,11 +85,21 @@ function unseenRetention(topic: string, cause: MoldauError): MoldauError {
   return new MoldauError(cause.code, message, { topic, cause });
 }
 
-/** Returns whether the topic is known to have a retention afterwards. @throws MoldauError that may pass, or for a missing right */
-async function endDefaultRetention(client: Owner, name: string): Promise<boolean> {
+/**
+ * Ends the default retention of a topic that exists. Returns whether it is known to have a retention afterwards.
+ *
+ * @throws MoldauError that may pass, for a missing right, or for a topic that cannot take letters
+ */
+async function adopt(client: Owner, name: string): Promise<boolean> {
   let expires = false;
+  let hasKeyIndex = false;
   try {
     const [found] = await client.admin().describeConfigs([{ type: 'topic', name }]);
+    hasKeyIndex = found?.entries.some((entry) => entry.name === 'key.index' && entry.value !== 'none') === true;
+    if (hasKeyIndex) {
+      const message = `topic ${name} has key.index, and dead letters would change its keys: choose another dead-letter topic`;
+      throw new MoldauError('INVALID_CONFIG', message, { topic: name });
+    }
     const limits = found?.entries.filter((entry) => RETENTIONS.includes(entry.name) && entry.value !== '-1') ?? [];
     expires = limits.length > 0;
     if (!expires || limits.some(({ source }) => source === 'topic')) return expires;
@@ -98,7 +108,7 @@ async function endDefaultRetention(client: Owner, name: string): Promise<boolean
       .alterConfigs(limits.map(({ name: setting }) => ({ type: 'topic', name, setting, value: '-1' })));
     return false;
   } catch (err) {
-    if (!(err instanceof MoldauError) || err.retriable) throw err;
+    if (!(err instanceof MoldauError) || err.retriable || hasKeyIndex) throw err;
     if (err.code === 'TOPIC_AUTHORIZATION_FAILED') {
       if (!expires) throw unseenRetention(name, err);
       const message = `the letters in ${name} would expire with the cluster's default retention, and this client lacks AlterConfigs on that topic to end it: grant that, or run npx moldau topic config set ${name} retention.ms=-1 retention.bytes=-1`;

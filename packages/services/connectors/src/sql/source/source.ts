@@ -14,6 +14,7 @@ import { serverStateOf } from '../catalog.ts';
 import { openDatabase, zoneOf } from '../connection.ts';
 import { type Database, inTransaction } from '../database.ts';
 import type { TimeZone } from '../time-zone.ts';
+import { topicName } from '../topic-name.ts';
 import { type CloseOnStop, untilStopped } from '../until-stopped.ts';
 import { checkSource, queryOf, SOURCE_FIELDS, SOURCE_FOREIGN, type SourceConfig, sourceWarnings } from './config.ts';
 import { type Input, inputsOf, orderOf } from './inputs.ts';
@@ -49,6 +50,10 @@ export const sqlSource: SourceConnector = defineSource({
   tasksMax: (config) =>
     isSearching(config) ? Number.POSITIVE_INFINITY : Math.max(1, config['table.whitelist'].length),
   isExactlyOnce: (config) => config.mode.includes('incrementing'),
+  topics(config) {
+    const names = queryOf(config) === '' ? config['table.whitelist'] : [''];
+    return names.map((name) => topicName(config['topic.prefix'] + name));
+  },
   checkOffset({ partition: { table, query }, offset }) {
     if (typeof (table ?? query) !== 'string') return 'The partition needs `table` or `query`.';
     if (offset === null) return undefined;

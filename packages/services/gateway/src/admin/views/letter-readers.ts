@@ -2,7 +2,7 @@
 
 import { setTimeout as sleep } from 'node:timers/promises';
 import { type Call, topicsOf } from '@moldau/admin-plans';
-import { listValue, topicCompaction } from '@moldau/base';
+import { listValue, type TopicCompaction, topicCompaction } from '@moldau/base';
 import type { Admin, GroupDescription, QueueDescription } from '@moldau/client';
 import { unlessError } from '@moldau/client/parts';
 import { obeysAddresses, resentGroupOf } from '@moldau/records';
@@ -31,8 +31,10 @@ interface OtherReaders {
 export interface LetterTarget {
   /** The declared ones. Without the right to the configs, those that the caller may describe. */
   readonly queues: readonly string[];
-  /** Whether a letter becomes the state of its key, also in a history. undefined if the caller may not know. */
-  readonly isCompacted: boolean | undefined;
+  /** Unless it is `none`, a letter changes the state of its key. undefined if the caller may not know. */
+  readonly compaction: TopicCompaction | undefined;
+  /** Whether it is known to have `key.index`, and so to take no transactions. */
+  readonly hasKeyIndex: boolean;
 }
 
 /** @throws MoldauError */
@@ -40,12 +42,16 @@ export async function describeTarget(admin: Admin, topic: string, call: Call): P
   const [configs] = await readableConfigs(admin, [topic], call);
   if (configs !== undefined) {
     const configOf = (setting: string) => configs.entries.find(({ name }) => name === setting)?.value;
-    return { queues: listValue(configOf('queue.groups') ?? ''), isCompacted: topicCompaction(configOf) !== 'none' };
+    return {
+      queues: listValue(configOf('queue.groups') ?? ''),
+      compaction: topicCompaction(configOf),
+      hasKeyIndex: (configOf('key.index') ?? 'none') !== 'none',
+    };
   }
   const all = (await unlessError('UNSUPPORTED_VERSION', admin.describeQueues('all', call))) ?? [];
   const queues = all.filter(({ declaredTopics }) => declaredTopics.includes(topic)).map(({ groupId }) => groupId);
   // The topic of a declared queue is never compacted.
-  return { queues, isCompacted: queues.length > 0 ? false : undefined };
+  return { queues, compaction: queues.length > 0 ? 'none' : undefined, hasKeyIndex: false };
 }
 
 /** The groups of some topics, as far as the caller may describe them. */
@@ -99,10 +105,11 @@ export class LetterReaders {
   }
 
   /** Returns why letters might affect others than the group that is meant; undefined if they do not. */
-  objection(delivery: Delivery, { isCompacted }: LetterTarget): string | undefined {
+  objection(delivery: Delivery, { compaction }: LetterTarget): string | undefined {
     const { topic, addressee } = delivery;
-    if (isCompacted === undefined) return `${topic} may be compacted, and you lack DescribeConfigs on it to find out`;
-    if (isCompacted)
+    if (compaction === undefined) return `${topic} may be compacted, and you lack DescribeConfigs on it to find out`;
+    if (compaction === 'history') return `${topic} keeps the history of each key, so a letter would be in it twice`;
+    if (compaction === 'last')
       return `${topic} is compacted, so a letter would replace a newer value of its key for every reader`;
     const gap = this.#gaps.all.find(({ part }) => part === 'consumer groups');
     if (gap !== undefined) return `the consumer groups of ${topic} cannot all be listed (${gap.message})`;

@@ -100,10 +100,13 @@ export async function resendLetters(context: Context, topic: string, options: Re
   const total = piles.reduce((sum, { letters }) => sum + letters, 0) - (dropped?.count ?? 0);
   const drops = dropped === undefined ? '' : `, and discards ${dropped.count} whose ids were sent again`;
   const reach = piles.every(({ addressee }) => addressee === null) ? ', where every group gets them' : '';
-  const what = `this sends ${counted(total, 'letter')} to ${[...targets.keys()].join(', ')}${reach}${drops}. This cannot be undone; the letters are then deleted from ${topic}`;
+  const keyed = [...targets].flatMap(([name, { hasKeyIndex }]) => (hasKeyIndex ? name : []));
+  const risk =
+    keyed.length === 0 ? '' : `. With key.index, ${keyed.join(', ')} may get letters twice if this is interrupted`;
+  const what = `this sends ${counted(total, 'letter')} to ${[...targets.keys()].join(', ')}${reach}${drops}${risk}. This cannot be undone; the letters are then deleted from ${topic}`;
   if (!(await context.mayChange(what))) return code;
   const partitionCounts = new Map(described.map(({ name, partitions }) => [name, partitions.length]));
-  await using sender = await openSender(client, topic, context.call.signal);
+  await using sender = await openSender(client, topic, context.call.signal, keyed);
   if (!sender.isTransactional) context.note('no transaction can be used, so a failure may double the last letters');
   // Somebody else may have sent some since the preview.
   const resent = await readRanges(client, topic, found.selection.places, context.call);
@@ -160,11 +163,11 @@ function destinationOf(
   { to, toGroup }: ResendOptions,
 ): Destination {
   const topic = to ?? facts.topic;
-  const { queues = [], isCompacted = false } = targets.get(topic) ?? {};
+  const { queues = [], compaction = 'none' } = targets.get(topic) ?? {};
   const { group = null } = facts;
   const own = topic === facts.topic || (group !== null && queues.includes(group)) ? group : null;
   // After a compaction the letter is the only value of its key, and a group that passed over it would have none.
-  return { topic, addressee: isCompacted ? null : (toGroup ?? own) };
+  return { topic, addressee: compaction === 'none' ? (toGroup ?? own) : null };
 }
 
 /** Prints the piles, and says on stderr who else gets them. @throws CliError if that was not chosen with `--to` */
@@ -198,10 +201,9 @@ async function showAndCheck(
         `group ${addressee} does not read ${topic}, or you may not describe it, so nobody might get its letters: name another with --to-group, or discard them`,
       );
     const objection = to === undefined ? readers.objection(pile, target) : undefined;
-    if (objection !== undefined)
-      throw usageError(
-        `${objection}. Choose another topic with --to or a group with --to-group; --to ${topic} sends them all the same`,
-      );
+    if (objection === undefined) continue;
+    const orGroup = (target.compaction ?? 'none') === 'none' ? ' or a group with --to-group' : '';
+    throw usageError(`${objection}. Choose another topic with --to${orGroup}; --to ${topic} sends them all the same`);
   }
   const lines = items.flatMap(({ topic, group, otherReaders }) => {
     const others = readerNames(otherReaders);
@@ -210,6 +212,18 @@ async function showAndCheck(
   for (const line of new Set(lines)) context.note(line);
   for (const { part, message } of gaps.all)
     context.warn(`the ${part} cannot all be listed, so more may get the letters: ${message}`);
+}
+
+/** @throws CliError if the topic would refuse the letter, or hold its record twice for good */
+function checkKey({ facts, message }: Letter, topic: string, { compaction = 'none' }: LetterTarget): void {
+  if (compaction === 'history' && topic === facts.topic)
+    throw usageError(
+      `${topic} keeps the history of each key, so a letter would be in it twice: send the letters to another topic with --to, or discard them`,
+    );
+  if (compaction !== 'none' && message.key === null)
+    throw usageError(
+      `${topic} takes only records with a key, and the letter at offset ${message.offset} of partition ${message.partition} has none: choose another topic with --to, or other letters with --filter`,
+    );
 }
 
 async function preview(context: Context, found: Letters, options: ResendOptions) {
@@ -237,6 +251,7 @@ async function preview(context: Context, found: Letters, options: ResendOptions)
           `${facts.group} has processed these records, and only its step ${facts.step} has dropped them (${facts.dropped}). Its other steps would count them twice, and a closed window stays closed: send them elsewhere with --to, discard them, or choose others with --search`,
         );
       if (!targets.has(topic)) targets.set(topic, await describeTarget(admin, topic, context.call));
+      checkKey(letter, topic, present(targets.get(topic), 'the target of a letter'));
       const own = {
         ...destinationOf(letter, targets, options),
         group: facts.group ?? '',
