@@ -83,6 +83,7 @@ import { KeyAccess } from './keys/key-access.ts';
 import { type KeyCodecs, keyedTopic } from './keys/keyed-topic.ts';
 import { Keys } from './keys/keys.ts';
 import type { Lease, LeaseOptions } from './keys/lease/lease-options.ts';
+import { LeaseStreaks } from './keys/lease/lease-streaks.ts';
 import { runWithLease } from './keys/lease/run-with-lease.ts';
 import { Table } from './keys/table/table.ts';
 import type { TableOptions } from './keys/table/table-types.ts';
@@ -167,6 +168,8 @@ export class Client {
   readonly #admin: Admin;
   readonly #registrations: Registrations | undefined;
   readonly #keyAccess: KeyAccess;
+  /** Leases have an access of their own, so that no renewal waits behind the appends of the program. */
+  readonly #leases: { readonly access: KeyAccess; readonly streaks: LeaseStreaks };
   readonly #heldRecords: WorkerPeers = new Set();
   readonly #signal: AbortSignalLike | undefined;
   readonly #isKafka: boolean;
@@ -251,12 +254,14 @@ export class Client {
     this.#clusterClock = new ClusterClock(this.#source);
     this.#admin = new Admin(this.#source);
     this.#registrations = ports.registry && new Registrations(ports.registry, ports.logger);
-    this.#keyAccess = new KeyAccess({
+    const keyContext = {
       ...this.#source,
       registrations: this.#registrations,
       pools: this.#pools,
       busyProducers: this.#producers,
-    });
+    };
+    this.#keyAccess = new KeyAccess(keyContext);
+    this.#leases = { access: new KeyAccess(keyContext), streaks: new LeaseStreaks(ports) };
     this.#signal = options.signal;
     this.#signal?.addEventListener('abort', this.#onAbort, { once: true });
   }
@@ -354,7 +359,7 @@ export class Client {
    */
   async lease<T>(name: string, work: (lease: Lease) => T | Promise<T>, options: LeaseOptions = {}): Promise<T> {
     this.#throwIfClosed();
-    return await runWithLease({ client: this, access: this.#keyAccess }, name, work, options);
+    return await runWithLease({ client: this, ...this.#leases }, name, work, options);
   }
 
   /**
@@ -641,6 +646,7 @@ export class Client {
   async #flushAndDisconnect({ drain }: { readonly drain: boolean }): Promise<void> {
     this.#signal?.removeEventListener('abort', this.#onAbort);
     this.#keyAccess.close();
+    this.#leases.access.close();
     await Promise.all(
       [...this.#open, this.#producers, ...this.#scheduleStores.values()].map((each) => each.close({ drain })),
     );

@@ -35,7 +35,8 @@ export class Shutdown {
   constructor(ports: ClientPorts) {
     this.#ports = ports;
     this.#libraryLimit = new CloseLimit(ports.timers, (timeoutMs) => {
-      const reason = 'a stream application or another library has not stopped: raise timeoutMs of close';
+      const reason =
+        'the function of a lease, a stream application or another library has not stopped: raise timeoutMs of close';
       ports.logger.warn('client.close_timed_out', { timeoutMs, reason });
       this.#librariesLate.resolve();
     });
@@ -54,8 +55,9 @@ export class Shutdown {
     // Each call reaches the workers and runs, because it may come from one of their handlers, or shorten their time.
     const ending = this.#endHandlers(options);
     this.#closing ??= this.#close(ending, closeRest);
-    const job = callingHandlers(this.#ports).find(({ of }) => of.ports === this.#ports && of.kind === 'worker');
-    return job?.of.awaitable(this.#closing) ?? this.#closing;
+    // A run does not wait for a handler that has called this. A worker and a lease do, so they let it go.
+    const caller = callingHandlers(this.#ports).findLast(({ of }) => of.ports === this.#ports && of.kind !== 'run');
+    return caller?.of.awaitable(this.#closing) ?? this.#closing;
   }
 
   #endHandlers(options: CloseOptions): Promise<unknown>[] {

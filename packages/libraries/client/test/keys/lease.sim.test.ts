@@ -155,3 +155,44 @@ test('lease: a cluster that does not know the config of its topic is too old', a
       : response;
   expect(await codeOf(client.lease('a', () => 1, { topic: scene.name }))).toBe('UNSUPPORTED_VERSION');
 });
+
+test('lease: a holder that asks again at once lets a waiter in, and goes on afterwards', async (scene) => {
+  const [busy, waiter] = [await scene.app(), await scene.app()];
+  let terms = 0;
+  const looping = codeOf(
+    (async () => {
+      for (;;) await busy.client.lease(scene.name, () => scene.wait(200).then(() => terms++));
+    })(),
+  );
+  for (let round = 0; round < 4; round++) {
+    const before = terms;
+    await scene.until(() => terms > before);
+    expect(await waiter.client.lease(scene.name, () => 'in', { timeoutMs: 3_000 })).toBe('in');
+  }
+  await busy.client.close();
+  expect(await looping).toBe('CLOSED');
+});
+
+test('lease: its function can await the close of the client', async (scene) => {
+  const { client, warnings } = await scene.app();
+  const startMs = scene.nowMs;
+  expect(await client.lease(scene.name, () => client.close().then(() => 'closed'))).toBe('closed');
+  await client.close();
+  expect(await scene.operator.lease(scene.name, () => 'free')).toBe('free');
+  expect([scene.nowMs - startMs < 2_000, warnings]).toEqual([true, []]);
+});
+
+test("lease: it is renewed while the client's own appends wait for a quota", async (scene) => {
+  const topic = await scene.topic({ keyIndex: 'last' });
+  const app = await scene.app();
+  await scene.admin.alterQuotas([{ entity: { clientId: scene.name }, values: { producer_byte_rate: 100 * 1024 } }]);
+  const holder = hold(scene, app, { topic: scene.name });
+  await holder.began;
+  const keys = app.client.keys(topic);
+  const append = (_: unknown, index: number) => keys.append(`k${index}`, ['x'.repeat(10_000)], { ifVersion: null });
+  const startMs = scene.nowMs;
+  await Promise.allSettled(Array.from({ length: 450 }, append));
+  expect(scene.nowMs - startMs).toBeGreaterThan(15_000);
+  holder.end();
+  expect(await holder.outcome).toBe('no error');
+});

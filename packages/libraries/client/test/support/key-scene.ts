@@ -1,3 +1,4 @@
+import { AsyncLocalStorage } from 'node:async_hooks';
 import { type Ports, present, type Rpc, type RpcChannel, RpcError } from '@moldau/base';
 import { bootstrapBrokers, bootstrapKafka, clientMachine, GroupWorld, type Machine, sleep } from '@moldau/sim';
 import { beforeAll, test } from 'vitest';
@@ -20,6 +21,7 @@ export interface App {
 }
 
 const WAIT_MS_MAX = 30_000;
+const HANDLER_CONTEXT = new AsyncLocalStorage<object>();
 
 /** Starts a simulated cluster of three brokers for this file. Returns a function that declares a test. */
 export function keySceneTests(seed: number): (name: string, work: (scene: KeyScene) => Promise<void>) => void {
@@ -40,7 +42,7 @@ export function keySceneTests(seed: number): (name: string, work: (scene: KeySce
 }
 
 export class KeyScene {
-  /** For topics and leases. No other test has it. */
+  /** For topics, leases and the client id of the apps. No other test has it. */
   readonly name: string;
   readonly operator: Client;
   readonly admin: Admin;
@@ -82,8 +84,8 @@ export class KeyScene {
     return new Promise((resolve) => {
       const machine = clientMachine(this.#world.world, `${this.name}-${this.#machines.length}`, (_, ports) => {
         const client = new Client(
-          { ...ports, rpc: tapped(ports.rpc, wire), logger: warningsInto(warnings) },
-          { bootstrap },
+          { ...ports, rpc: tapped(ports.rpc, wire), logger: warningsInto(warnings), handlerContext: HANDLER_CONTEXT },
+          { bootstrap, clientId: this.name },
         );
         resolve({ client, machine, wire, warnings });
       });

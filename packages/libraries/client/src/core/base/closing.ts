@@ -95,7 +95,7 @@ export class HandlerCall {
     this.of = of;
   }
 
-  run(handle: () => unknown): unknown {
+  run<T>(handle: () => T): T {
     const { handlerContext } = this.of.ports;
     return handlerContext === undefined ? handle() : handlerContext.run(this, handle);
   }
@@ -107,20 +107,20 @@ export function callingHandlers(ports: HandlerPorts): HandlerCall[] {
   return call instanceof HandlerCall ? [call, ...call.of.startedBy].filter(({ state }) => state !== 'ended') : [];
 }
 
-/** Counts the handlers of a run or a worker, so that a close and a handler never wait for each other. */
+/** Counts the handlers of a run, a worker or a lease, so that a close and a handler never wait for each other. */
 export class RunningHandlers {
   readonly ports: HandlerPorts;
-  readonly kind: 'run' | 'worker';
+  readonly kind: 'run' | 'worker' | 'lease';
   /** The handlers of whose work these are a part. A worker is part of none. */
   readonly startedBy: readonly HandlerCall[];
   readonly #onlyClosing = Promise.withResolvers<void>();
   #count = 0;
   #closingCount = 0;
 
-  constructor(ports: HandlerPorts, kind: 'run' | 'worker') {
+  constructor(ports: HandlerPorts, kind: RunningHandlers['kind']) {
     this.ports = ports;
     this.kind = kind;
-    this.startedBy = kind === 'run' ? callingHandlers(ports) : [];
+    this.startedBy = kind === 'worker' ? [] : callingHandlers(ports);
   }
 
   /** The one of these handlers from which the caller stems. */

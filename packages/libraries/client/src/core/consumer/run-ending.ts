@@ -23,10 +23,10 @@ export class RunEnding {
     });
   }
 
-  /** Whether the run is part of the work of another handler, which a closing client lets finish. */
+  /** Whether the run is part of the work of another handler, which a closing client lets finish. It asks that of a lease to end. */
   get isNested(): boolean {
     const { startedBy, ports } = this.handlers;
-    return startedBy.some(({ of, state }) => of.ports === ports && state !== 'ended');
+    return startedBy.some(({ of, state }) => of.ports === ports && of.kind !== 'lease' && state !== 'ended');
   }
 
   stop({ drain = true, timeoutMs }: CloseOptions): void {

@@ -18,6 +18,13 @@ import type { ProducerLimits } from './producer-options.ts';
 const CHECK_MS = 500;
 /** Number of messages that wait for the connection. Further records gather in larger batches meanwhile. */
 const HELD_MAX = 5;
+/**
+ * After each message over a quota, all streams of the client pause until the quota has paid for it. So the messages of a
+ * throttled stream are small, or one batch, and the renewal of a lease on another stream waits only briefly.
+ */
+const THROTTLED_MESSAGE_BYTES_MAX = 64 * 1024;
+/** Time after a throttle for which a stream counts as throttled: that over which a broker measures the rate. */
+const QUOTA_WINDOW_MS = 11_000;
 
 /** One attempt to send a batch. */
 export interface ProduceAttempt {
@@ -171,10 +178,13 @@ export class ProduceStream {
   }
 
   #write({ items: all, requestBytesMax }: BoundedProduceRequest): void {
+    const isThrottled =
+      this.#throttledUntilMs > 0 && this.#ports.clock.nowMs() < this.#throttledUntilMs + QUOTA_WINDOW_MS;
+    const bytesMax = isThrottled ? Math.min(requestBytesMax, THROTTLED_MESSAGE_BYTES_MAX) : requestBytesMax;
     let items: ProduceItem[] = [];
     let messageBytes = 0;
     for (const item of all) {
-      if (items.length > 0 && messageBytes + item.records.length > requestBytesMax) {
+      if (items.length > 0 && messageBytes + item.records.length > bytesMax) {
         this.#stream.send({ items, requestBytesMax });
         items = [];
         messageBytes = 0;

@@ -13,7 +13,7 @@ import { type Claim, tokenOf } from './lease-topic.ts';
 const RELIED_SHARE = 0.9;
 const RENEWAL_SHARE = 0.25;
 /** The pauses between the looks of a contender. The longest is the delay after a release. */
-const LOOKS = { msMin: 10, msMax: 200 };
+export const LOOKS = { msMin: 10, msMax: 200 } as const;
 /** Time for the calls that replace a silent holder. */
 const TAKEOVER_MS = 5_000;
 /** A release only saves the next holder some time, so its caller does not wait long. */
