@@ -76,3 +76,28 @@ test.each([
 ])('keys: %s is refused', async (line, code, text) => {
   expect(await moldau(line, 'x\n')).toMatchObject(failure(code, text));
 });
+
+test('consume -O -N counts records, and not the offsets of conflicts, markers or other keys', async () => {
+  await cluster.createTopic('gaps', { partitions: 1, configs: { 'key.index': 'history' } });
+  await cluster.createTopic('marked', { partitions: 2 });
+  await moldau('produce gaps -K :', 'a:1\na:2\nb:3\na:4\nb:5\n');
+  const codecs = { key: string(), value: string() };
+  await expect(cluster.client().keys('gaps', codecs).append('a', ['x', 'y'], { ifVersion: null })).rejects.toThrow();
+  await using producer = cluster.client().producer({ ...codecs, transactionalId: 'marked' });
+  for (const [key, value] of ['a1', 'a2', 'b3'])
+    await producer.transaction((transaction) => transaction.send('marked', { key, value: `${value}`, partition: 1 }));
+  const values = async (line: string) => (await moldau(`consume ${line} --until-end -f %v`)).out;
+  for (const [line, expected] of Object.entries({
+    'gaps -O -2': '45',
+    'gaps -O -9': '12345',
+    'gaps -O -1 -k a': '4',
+    'gaps -O -2 -k a': '24',
+    'gaps -O -1 -k c': '',
+    'marked -O -2': '23',
+    'marked -O -1 -k a': '2',
+  }))
+    expect([line, await values(line)]).toEqual([line, expected]);
+  const byKafka = `-b kafka://${cluster.kafka[0]} consume gaps -O -2 -k a --until-end`.split(' ');
+  const { out, err } = await runCommand(byKafka, {}, createClient);
+  expect([out, err.includes('without kafka://'), err.includes('key.index')]).toEqual(['2\n4\n', true, false]);
+});

@@ -9,8 +9,13 @@ export type StartOffset =
   /** Unix ms. */
   | { readonly kind: 'time'; readonly timestamp: number };
 
-/** Help text. */
-export const OFFSET_HELP: string = `start, end, an offset, +N (N after the start), -N (the last N), @-15m (15 minutes ago), or @TIME (${TIME_HELP})`;
+const helpWith = (minus: string): string =>
+  `start, end, an offset, +N (N after the start), -N (${minus}), @-15m (15 minutes ago), or @TIME (${TIME_HELP})`;
+
+/** Help text of the commands that read no records. */
+export const OFFSET_HELP: string = helpWith('N offsets before the end');
+/** Help text of those that do. */
+export const READ_OFFSET_HELP: string = helpWith('the last N of each partition');
 
 /** @throws CliError */
 export function parseStartOffset(text: string, nowMs: number): StartOffset {

@@ -12,7 +12,7 @@ const VERBS: Readonly<Record<string, (message: ShownRecord) => string | Uint8Arr
   k: ({ key }) => key ?? '',
   v: ({ value }) => value ?? '',
   V: ({ version }) => {
-    if (version === undefined) throw usageError('%V needs -k, and a topic with key.index');
+    if (version === undefined) throw usageError('%V needs -k, and a topic with key.index that is read by gRPC');
     return version;
   },
   h: ({ headers }) => headers.map(({ name, value }) => `${name}=${textOfBytes(value)}`).join(','),

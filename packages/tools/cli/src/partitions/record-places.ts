@@ -3,6 +3,7 @@ import type { Isolation, OffsetSpec, PartitionName, TopicDescription } from '@mo
 import { CliError, EXIT } from '../cli-error.ts';
 import type { Context } from '../context.ts';
 import type { StartOffset } from '../input/start-offset.ts';
+import { atLastRecords, type Counted } from './last-records.ts';
 import { checkPartitions } from './topic-lookup.ts';
 
 /** A position in a partition. */
@@ -41,6 +42,17 @@ export async function placesOf(
     partitions.map((each) => ({ ...each, start })),
     isolation,
   );
+}
+
+/** Like {@link placesOf}, for a command that reads the records. There `-N` counts records, and not offsets. */
+export async function placesToRead(
+  context: Context,
+  topics: readonly string[],
+  start: StartOffset,
+  options: Counted & { readonly partitions?: readonly number[] | undefined },
+): Promise<readonly Place[]> {
+  const places = await placesOf(context, topics, options.partitions, start, options.isolation);
+  return start.kind === 'end' ? await atLastRecords(context, places, start.minus, options) : places;
 }
 
 /** Like {@link placesOf}, for existing partitions that each have their own position. */

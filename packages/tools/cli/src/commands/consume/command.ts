@@ -2,7 +2,7 @@ import { Option } from 'commander';
 import type { CliCommand } from '../../cli-command.ts';
 import { PREVIEWS } from '../../declarations.ts';
 import { integer, integers, keyFormatOption } from '../../input/option-values.ts';
-import { OFFSET_HELP } from '../../input/start-offset.ts';
+import { READ_OFFSET_HELP } from '../../input/start-offset.ts';
 import { FORMAT_HELP } from '../../output/record-format.ts';
 
 /** Adds `moldau consume`. */
@@ -10,7 +10,7 @@ export function addConsume(program: CliCommand): void {
   program
     .command('consume <topics...>')
     .description('print records as they arrive; produce --input jsonl reads the output of -o jsonl')
-    .option('-O, --offset <place>', OFFSET_HELP, 'start')
+    .option('-O, --offset <place>', READ_OFFSET_HELP, 'start')
     .option('-n, --count <count>', 'stop after this number of records', integer(0))
     .option('-p, --partitions <numbers>', 'such as 0,2; default: all', integers)
     .option(

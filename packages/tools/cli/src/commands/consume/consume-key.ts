@@ -6,7 +6,7 @@ import { CliError, EXIT, usageError } from '../../cli-error.ts';
 import type { Context } from '../../context.ts';
 import { versionOf } from '../../input/key.ts';
 import { parseStartOffset } from '../../input/start-offset.ts';
-import { placesOf } from '../../partitions/record-places.ts';
+import { placesOf, placesToRead } from '../../partitions/record-places.ts';
 import { findTopic } from '../../partitions/topic-lookup.ts';
 import type { ConsumeOptions } from './consume.ts';
 import { printPlaces } from './print-places.ts';
@@ -35,11 +35,11 @@ export async function consumeKey(
   const { partitions } = await findTopic(context, topic);
   const wanted = { topic, key };
   const indexed = await lookUp(context, wanted, { isRequired: (after ?? last) !== undefined });
-  if (indexed === undefined) {
+  if ('why' in indexed) {
     context.note(
-      `the records of ${topic} are scanned, because a read by key needs key.index and gRPC${options.partitions ? '' : '; -p reads fewer partitions'}`,
+      `the records of ${topic} are scanned, because ${indexed.why}${options.partitions ? '' : '; -p reads fewer partitions'}`,
     );
-    const places = await placesOf(context, [topic], options.partitions, start, isolation);
+    const places = await placesToRead(context, [topic], start, { ...options, isWanted: hasKey(key) });
     return await printPlaces(context, places, recordPrinter(context, format), {
       ...options,
       isFromFirst: start.kind !== 'offset',
@@ -57,15 +57,18 @@ export async function consumeKey(
     return await printer.end();
   }
   // The end is taken before the index is read, so that no record lies between the two.
-  const from = offset === 'start' ? parseStartOffset('end', 0) : start;
+  const lastCount = start.kind === 'end' ? Number(start.minus) : 0;
+  const isFromIndex = offset === 'start' || lastCount > 0;
+  const from = isFromIndex ? parseStartOffset('end', 0) : start;
   const [place] = await placesOf(context, [topic], [partitionOfKey(key, partitions.length)], from, isolation);
   let next = present(place, 'the partition of the key').start;
   let { count = Infinity } = options;
   const pass = (passed: bigint): void => {
     if (passed >= next) next = passed + 1n;
   };
-  if (offset === 'start' && count > 0) {
-    for await (const record of storedRecords(context, indexed.keys, key, after)) {
+  if (isFromIndex && count > 0) {
+    const stored = storedRecords(context, indexed.keys, key, after);
+    for await (const record of lastCount > 0 ? await lastOf(stored, lastCount) : stored) {
       await printer.print([{ ...record, ...wanted }]);
       pass(record.offset);
       if (--count === 0) break;
@@ -84,18 +87,19 @@ export async function consumeKey(
   });
 }
 
-/** Returns undefined if the topic or the cluster has no index. A read tells that without the right to see configs. */
+/** Returns the index, or why there is none to use. A read tells that without the right to see configs. */
 async function lookUp(
   context: Context,
   { topic, key }: Wanted,
   { isRequired }: { readonly isRequired: boolean },
-): Promise<{ readonly keys: Keys; readonly last: StoredRecord | null } | undefined> {
+): Promise<{ readonly keys: Keys; readonly last: StoredRecord | null } | { readonly why: string }> {
   try {
     const keys = (await context.client()).keys(topic);
     return { keys, last: await keys.get(key, context.call) };
   } catch (error) {
-    const isMissing = error instanceof MoldauError && ['INVALID_REQUEST', 'UNSUPPORTED_VERSION'].includes(error.code);
-    if (isMissing && !isRequired) return undefined;
+    if (isRequired || !(error instanceof MoldauError)) throw error;
+    if (error.code === 'INVALID_REQUEST') return { why: 'it has no key.index' };
+    if (error.code === 'UNSUPPORTED_VERSION') return { why: error.message };
     throw error;
   }
 }
@@ -113,6 +117,12 @@ async function* storedRecords(
   const record = first === undefined ? await keys.get(key, call) : first.value;
   if (record) yield record;
   yield* history;
+}
+
+async function lastOf<T>(items: AsyncIterable<T>, count: number): Promise<T[]> {
+  let kept: T[] = [];
+  for await (const item of items) if (kept.push(item) === 2 * count) kept = kept.slice(count);
+  return kept.slice(-count);
 }
 
 function hasKey(key: Uint8Array): (message: Message) => boolean {

@@ -3,7 +3,7 @@ import { usageError } from '../../cli-error.ts';
 import type { Context } from '../../context.ts';
 import { type KeyOptions, keyOfOptions } from '../../input/key.ts';
 import { parseStartOffset } from '../../input/start-offset.ts';
-import { placesOf } from '../../partitions/record-places.ts';
+import { placesToRead } from '../../partitions/record-places.ts';
 import { consumeAsMember, placesOfGroup } from './consume-group.ts';
 import { consumeKey } from './consume-key.ts';
 import { printPlaces } from './print-places.ts';
@@ -40,7 +40,7 @@ export async function consume(context: Context, topics: readonly string[], optio
   const printer = recordPrinter(context, format);
   const places =
     group === undefined
-      ? await placesOf(context, topics, options.partitions, start, options.isolation)
+      ? await placesToRead(context, topics, start, options)
       : await placesOfGroup(context, topics, { ...options, group });
   const isFromFirst = group === undefined && start.kind !== 'offset';
   return await printPlaces(context, places, printer, { ...options, isFromFirst });

@@ -2,7 +2,7 @@ import { Option } from 'commander';
 import type { CliCommand } from '../../cli-command.ts';
 import { PREVIEWS, READS } from '../../declarations.ts';
 import { integers } from '../../input/option-values.ts';
-import { OFFSET_HELP } from '../../input/start-offset.ts';
+import { READ_OFFSET_HELP } from '../../input/start-offset.ts';
 
 /** Adds `moldau dead-letter`. */
 export function addDeadLetter(program: CliCommand): void {
@@ -20,7 +20,7 @@ export function addDeadLetter(program: CliCommand): void {
         '--filter <cel>',
         "only letters for which this expression is true, as in the console: 'value.amount > 100'",
       )
-      .option('-O, --offset <place>', OFFSET_HELP, 'start')
+      .option('-O, --offset <place>', READ_OFFSET_HELP, 'start')
       .option('-p, --partitions <numbers>', 'of the dead-letter topic, such as 0,2; default: all', integers)
       .option('--all', 'also the letters that were sent back or discarded before, and are not deleted yet')
       .option(

@@ -10,7 +10,7 @@ import {
 import { EXIT, explain, usageError } from '../../cli-error.ts';
 import type { Context } from '../../context.ts';
 import { parseStartOffset } from '../../input/start-offset.ts';
-import { placesOf } from '../../partitions/record-places.ts';
+import { placesToRead } from '../../partitions/record-places.ts';
 import { rejectQueueName } from './queue-name.ts';
 
 export interface LetterOptions extends Omit<LetterFilter, 'withoutHeaders'> {
@@ -35,15 +35,12 @@ export async function findLetters(context: Context, topic: string, options: Lett
     filter,
     withoutHeaders: (withoutHeaders && group === undefined) || undefined,
   };
-  const places = await placesOf(
-    context,
-    [topic],
-    options.partitions,
-    parseStartOffset(options.offset, Date.now()),
-  ).catch(async (error: unknown) => {
-    if (explain(error)?.code === 'UNKNOWN_TOPIC_OR_PARTITION') await rejectQueueName(context, topic);
-    throw error;
-  });
+  const places = await placesToRead(context, [topic], parseStartOffset(options.offset, Date.now()), options).catch(
+    async (error: unknown) => {
+      if (explain(error)?.code === 'UNKNOWN_TOPIC_OR_PARTITION') await rejectQueueName(context, topic);
+      throw error;
+    },
+  );
   const client = await context.client();
   const resent = await readRanges(client, topic, places, context.call);
   try {
