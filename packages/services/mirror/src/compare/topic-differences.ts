@@ -1,5 +1,5 @@
 import type { MirrorDifference } from '@moldau/proto';
-import { configDefinition } from '@moldau/settings';
+import { configDefinition, KEY_INDEX_CONFIG, keyIndexConfigs, keyIndexOf } from '@moldau/settings';
 import type { Call, Clusters } from '../cluster/call.ts';
 import { selectsTopic, unmoved } from '../cluster/link-scope.ts';
 import { reservedTopicIn } from '../cluster/name-patterns.ts';
@@ -65,8 +65,11 @@ export async function topicDifferences(
 }
 
 function uncopiedConfigs(original: ConfiguredTopic, copy: ConfiguredTopic | undefined): TopicDifference[] {
+  // A copy gets these with its `key.index`.
+  const implied = keyIndexConfigs(keyIndexOf(configOf(original, KEY_INDEX_CONFIG.name)));
   return [...original.configs.values()].flatMap(({ name, value, source }) => {
-    if (source !== 'topic' || isCopiedConfig(name) || name.endsWith('.throttled.replicas')) return [];
+    if (source !== 'topic' || isCopiedConfig(name) || name in implied || name.endsWith('.throttled.replicas'))
+      return [];
     const definition = configDefinition('topic', name);
     const own = definition?.fixed === undefined ? copy?.configs.get(name)?.value : definition.defaultValue;
     if (definition?.isManaged || own === value) return [];

@@ -40,7 +40,7 @@ describe.each(['last', 'history'])('key.index=%s', (keyIndex) => {
   async function begin(world: MirrorWorld) {
     await world.east.admin.createTopics([{ name: 't', partitions: 1, configs: { 'key.index': keyIndex, ...QUICK } }]);
     await write(world.east, ['ann=secret', 'bob=1', 'bob=2']);
-    await world.link({ groups: [] });
+    expect(await world.link({ groups: [] })).toEqual([]);
     const copier = world.copier();
     await world.until('the copy exists', async () =>
       (await world.west.admin.describeTopics()).some(({ name }) => name === 't'),

@@ -243,9 +243,20 @@ export class MirrorWorld {
     return { source: new Client(this.ports, { bootstrap: from.kafka }), target: to.client };
   }
 
-  async link(wanted: Partial<NewLink> = {}): Promise<void> {
+  /** Returns the differences of configs that `mirror create` would show. */
+  async link(wanted: Partial<NewLink> = {}): Promise<readonly string[]> {
+    const shown: string[] = [];
     const defaults = { sourceProfile: '', topics: ['*'], groups: ['*'], copiesAcls: true, bytesPerSecondMax: 0 };
-    await createLink(this.clusters(), { name: LINK, sourceAddresses: this.east.kafka, ...defaults, ...wanted }, CALL);
+    await createLink(
+      this.clusters(),
+      { name: LINK, sourceAddresses: this.east.kafka, ...defaults, ...wanted },
+      {
+        ...CALL,
+        onDifferences: (found) =>
+          shown.push(...found.flatMap(({ kind, message }) => (kind === 'configs' ? message : []))),
+      },
+    );
+    return shown;
   }
 
   async failOver(
