@@ -2,8 +2,9 @@ import type { Checksum } from '@moldau/base';
 import { assignBatch, type BatchHeader, batchEndOffset, parseBatchHeader, producerResetBatch } from '@moldau/records';
 
 /**
- * Returns fetched batches, or a marker at their last offset if conflicts have left all of them empty. kafkajs moves only past
- * records and markers, and would fetch the same batches for ever.
+ * Returns fetched batches, or a marker at their last offset if all of them are empty, as after conflicts, duplicate jobs or
+ * a compaction. kafkajs moves only past records and markers, and would fetch the same batches for ever. Of the usual fetch,
+ * only the first header is read.
  */
 export function withoutBareGaps(parts: readonly Uint8Array[], checksum: Checksum): readonly Uint8Array[] {
   let last: BatchHeader | undefined;

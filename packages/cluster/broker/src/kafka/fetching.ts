@@ -9,7 +9,7 @@ import { notLedHere } from '../requests/leadership.ts';
 import { type FetchRejection, interruption, readableEnd, readFault, startFetch } from '../requests/reading/fetch.ts';
 import { ReadReplicas } from '../requests/reading/read-replicas.ts';
 import type { TurnTask } from '../turn.ts';
-import { withoutBareGaps } from './conflict-gaps.ts';
+import { withoutBareGaps } from './bare-gaps.ts';
 import type { WantedPartition } from './fetch-sessions.ts';
 import { hasKafkaListener, type KafkaContext, topicFor } from './kafka-context.ts';
 import type { KafkaCall } from './kafka-handler.ts';
@@ -222,10 +222,9 @@ export class Fetching implements TurnTask {
     this.#context.requests.turn.send(this);
   }
 
-  recordsOf({ partition, parts }: PartitionFetch): readonly Uint8Array[] {
+  recordsOf({ parts }: PartitionFetch): readonly Uint8Array[] {
     // A reader that copies the partition needs its batches as they are.
-    const isAsStored = this.#bounds.keepsTombstones || partition?.config.keyIndex === 'none';
-    return isAsStored ? parts : withoutBareGaps(parts, this.#context.requests.checksum);
+    return this.#bounds.keepsTombstones ? parts : withoutBareGaps(parts, this.#context.requests.checksum);
   }
 
   cursorOf(of: PartitionFetch): LogCursor {

@@ -1,5 +1,6 @@
 import { pureChecksum, utf8Decode, utf8Encode } from '@moldau/base';
-import { BatchBuilder, readBatchRecords, splitBatches } from '@moldau/records';
+import { fetch } from '@moldau/kafka-protocol';
+import { BatchBuilder, isControl, readBatchRecords, splitBatches } from '@moldau/records';
 import { expect, test } from 'vitest';
 import { BrokerWorld } from '../support/broker-world.ts';
 
@@ -64,6 +65,26 @@ test('compaction: each replica compacts its own log', async () => {
   await world.until(() => ALL.every((id) => world.compactions(id) > 0));
   const { count, last } = await world.read(1);
   expect([count < 30, last]).toEqual([true, world.last]);
+});
+
+test('compaction: a Kafka fetch that finds only an emptied batch gets a marker, past which kafkajs moves', async () => {
+  const world = new CompactionWorld('emptied');
+  await world.start();
+  // The last batch of a producer stays, because of its sequence.
+  const builder = new BatchBuilder({ producer: { producerId: 7, producerEpoch: 0, baseSequence: 0 } });
+  builder.append({ key: utf8Encode('key-0'), value: utf8Encode('old'), headers: [] }, world.client.clock.wallMs());
+  const producer = world.producer(1);
+  await producer.answer(producer.send(world.topicId, builder.finish(pureChecksum)));
+  await world.fill(1);
+  await world.until(() => world.compactions(1) > 0);
+  const fetched = async (keepsTombstones: boolean) => {
+    const topics = [{ topic: 't', partitions: [{ partition: 0, fetchOffset: 0, partitionMaxBytes: 1 }] }];
+    const request = { maxWaitMs: 0, minBytes: 1, topics, forgottenTopicsData: [], keepsTombstones };
+    const { responses } = await world.kafka(1).ask(fetch, 12, request);
+    const batches = splitBatches(responses[0]?.partitions[0]?.records ?? new Uint8Array());
+    return batches.map(({ header }) => `${header.baseOffset}: ${isControl(header) ? 'marker' : header.recordCount}`);
+  };
+  expect([await fetched(true), await fetched(false)]).toEqual([['0: 0'], ['0: marker']]);
 });
 
 test('compaction: logs that were compacted differently stay in sync through failovers', async () => {
