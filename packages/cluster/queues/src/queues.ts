@@ -215,13 +215,18 @@ export class Queues {
   }
 
   /**
-   * Cancels a job or makes it due. If the partition has no state yet, one is created only for a declared queue.
+   * Ends jobs or makes them due. If the partition has no state yet, one is created only for a declared queue.
    *
    * @throws RequestError
    */
-  async alterJob(key: SharePartitionKey, access: Access, offset: Offset, action: JobAction): Promise<JobOutcome> {
+  async alterJobs(
+    key: SharePartitionKey,
+    access: Access,
+    offsets: readonly Offset[],
+    action: JobAction,
+  ): Promise<JobOutcome[]> {
     const led = await this.#openToAlter(key, access);
-    return (await led?.alter(offset, action)) ?? { outcome: 'unknown', mayHaveStarted: false };
+    return (await led?.alter(offsets, action)) ?? offsets.map(() => ({ outcome: 'unknown', mayHaveStarted: false }));
   }
 
   /** See {@link LedSharePartition.purge}. @throws RequestError */

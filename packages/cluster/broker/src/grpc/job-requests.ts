@@ -23,8 +23,9 @@ import type { RequestContext } from '../requests/request-context.ts';
 import type { Services } from '../requests/services.ts';
 
 const LISTED_JOBS_MAX = 1000;
+const FURTHER_JOBS_MAX = 1000;
 const REQUEST_ID_LENGTH_MAX = 64;
-/** The changes whose answers are kept for retries, and the characters of their names. */
+/** The changes whose answers are kept for retries, and the characters of their names. A further job counts as 20. */
 const REMEMBERED = { entriesMax: 10_000, sizeMax: 2_000_000 };
 const ACTIONS = { cancel: 'cancelJob', expire: 'cancelJob', run: 'runJob' } as const;
 
@@ -60,7 +61,9 @@ export function jobHandlers({ authorizer, requests }: Services, share: Queues): 
       }
     }),
     unaryHandler(ShareApiService.alterJob, async (request, call) => {
-      const { offset, change, requestId } = request;
+      const { offset, furtherOffsets, change, requestId } = request;
+      if (furtherOffsets.length > FURTHER_JOBS_MAX || furtherOffsets.some((each) => each < 0))
+        throw new RequestError('INVALID_REQUEST', `give at most ${FURTHER_JOBS_MAX} further offsets, from 0 on`);
       if (offset < 0 || change === 'unspecified' || requestId.length > REQUEST_ID_LENGTH_MAX) {
         const message = `give a change, an offset from 0 on, and a request id of at most ${REQUEST_ID_LENGTH_MAX} characters`;
         throw new RequestError('INVALID_REQUEST', message);
@@ -70,9 +73,9 @@ export function jobHandlers({ authorizer, requests }: Services, share: Queues): 
       // Without the earlier answer, the retry of a cancellation would find its job finished.
       const name = `${requestId} ${change} ${offset} ${coordinatorKey(request)}`;
       const answer = answers.get(name) ?? alter({ requests, share, access }, { ...request, change });
-      if (requestId !== '') answers.set(name, answer, name.length);
+      if (requestId !== '') answers.set(name, answer, name.length + 20 * furtherOffsets.length);
       const response = await answer;
-      if (response.outcome !== 'changed') answers.delete(name);
+      if (![response, ...response.further].some(isChanged)) answers.delete(name);
       return response;
     }),
   ];
@@ -81,17 +84,26 @@ export function jobHandlers({ authorizer, requests }: Services, share: Queues): 
 /** Makes the change, and audits it. */
 async function alter(
   { requests, share, access }: { readonly requests: RequestContext; readonly share: Queues; readonly access: Access },
-  { groupId, topicId, partition, offset, change }: AlterJobRequest & { readonly change: keyof typeof ACTIONS },
+  {
+    groupId,
+    topicId,
+    partition,
+    offset,
+    furtherOffsets,
+    change,
+  }: AlterJobRequest & { readonly change: keyof typeof ACTIONS },
 ): Promise<AlterJobResponse> {
   const key = { groupId, topicId, partition };
   const topic = topicById(requests.image(), topicId)?.name ?? shortened(topicId);
-  const resource = `job @${partition}:${offset} of group ${shortened(groupId)} in topic ${topic}`;
+  const others = furtherOffsets.length === 0 ? '' : ` and ${furtherOffsets.length} more`;
+  const resource = `job @${partition}:${offset}${others} of group ${shortened(groupId)} in topic ${topic}`;
   try {
     const action = change === 'expire' && !allowsExpiredJobs(requests.image().features) ? 'cancel' : change;
-    const result = await share.alterJob(key, access, offset, action);
-    access.changed(ACTIONS[change], resource, result.outcome === 'changed' ? undefined : 'INVALID_RECORD_STATE');
+    const results = await share.alterJobs(key, access, [offset, ...furtherOffsets], action);
+    access.changed(ACTIONS[change], resource, results.some(isChanged) ? undefined : 'INVALID_RECORD_STATE');
     return AlterJobResponse.create({
-      ...result,
+      ...results[0],
+      further: results.slice(1),
       freesIds: share.freesIds(key),
     });
   } catch (error) {
@@ -99,6 +111,10 @@ async function alter(
     access.changed(ACTIONS[change], resource, error.code);
     return AlterJobResponse.create(errorFields(requests, error, key));
   }
+}
+
+function isChanged({ outcome }: Pick<AlterJobResponse, 'outcome'>): boolean {
+  return outcome === 'changed';
 }
 
 /** @throws RequestError */

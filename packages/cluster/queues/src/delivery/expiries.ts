@@ -1,4 +1,6 @@
-import type { Offset } from '@moldau/base';
+import { type Offset, RecentlyUsed } from '@moldau/base';
+import type { UnfinishedRecords } from '../runs/unfinished-records.ts';
+import { jobAt } from '../state/job-actions.ts';
 import type { SharePartition } from '../state/share-partition.ts';
 
 /** Maximum number of jobs whose expiry a partition remembers: about 1 MB. Workers expire the others when they get them. */
@@ -15,6 +17,7 @@ export class Expiries {
   /** By the base offset of their batch, in the order of reading. */
   readonly #batches = new Map<Offset, { readonly end: Offset; readonly jobs: readonly ExpiringJob[] }>();
   #count = 0;
+  #ended: RecentlyUsed<Offset, UnfinishedRecords> | undefined;
 
   /** Remembers the jobs of a batch. It forgets finished batches, and the oldest if there are too many. */
   note(state: SharePartition, { first, end }: Record<'first' | 'end', Offset>, jobs: readonly ExpiringJob[]): void {
@@ -32,12 +35,19 @@ export class Expiries {
     let hasEnded = false;
     for (const { offset, expiresMs } of this.#batches.get(baseOffset)?.jobs ?? []) {
       if (expiresMs > wallMs || offset < state.startOffset) continue;
-      const [job] = state.unfinished(offset);
-      if (job?.first !== offset || job.kind !== 'waiting' || !state.mayAlter(offset, 'expire')) continue;
+      const job = jobAt(state, offset);
+      if (job?.kind !== 'waiting' || !state.mayAlter(offset, 'expire')) continue;
       state.alter(offset, 'expire');
+      this.#ended ??= new RecentlyUsed({ entriesMax: JOBS_MAX });
+      this.#ended.set(offset, job);
       hasEnded = true;
     }
     return hasEnded;
+  }
+
+  /** Returns a job that {@link end} has lately ended, as it was while it waited. Its caller asks whether it has run. */
+  ended(offset: Offset): UnfinishedRecords | undefined {
+    return this.#ended?.get(offset);
   }
 
   #forget(baseOffset: Offset): void {

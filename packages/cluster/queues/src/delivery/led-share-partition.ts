@@ -4,7 +4,7 @@ import { type ShareGroupConfig, shareGroupConfig } from '@moldau/metadata';
 import type { Partition, PartitionLeader, PartitionReader, TurnTask } from '../broker-view.ts';
 import { DeadLetterWriter } from '../dead-letters/dead-letter-writer.ts';
 import type { Claimant } from '../runs/record-state.ts';
-import { alterJob, type JobOutcome } from '../state/job-actions.ts';
+import { alterJob, type JobOutcome, mayBeDelivered } from '../state/job-actions.ts';
 import type { PurgedRange } from '../state/purge.ts';
 import {
   type Acknowledgement,
@@ -253,10 +253,13 @@ export class LedSharePartition implements PartitionReader, TurnTask {
     }
   }
 
-  /** Cancels a job or makes it due. Resolves when that is stored. @throws RequestError */
-  async alter(offset: Offset, action: JobAction): Promise<JobOutcome> {
-    const outcome = await this.#alterUpTo(offset, () => this.#readAndAlter(offset, action));
-    return outcome ?? { outcome: 'unknown', mayHaveStarted: false };
+  /** Ends jobs or makes them due. Resolves when that is stored, with undefined if the log lacks one. @throws RequestError */
+  alter(offsets: readonly Offset[], action: JobAction): Promise<JobOutcome[] | undefined> {
+    return this.#alterUpTo(Math.max(...offsets), async () => {
+      const outcomes: JobOutcome[] = [];
+      for (const offset of offsets) outcomes.push(await this.#readAndAlter(offset, action));
+      return outcomes;
+    });
   }
 
   /** Cancels the waiting jobs in a first part of the range. Resolves with its end when that is stored. @throws RequestError */
@@ -316,6 +319,8 @@ export class LedSharePartition implements PartitionReader, TurnTask {
       predecessorMs,
       offset < this.#handedBackEnd ? shareNow(this.#context).wallMs : -1,
     );
+    const expired = action === 'expire' ? this.#reader.expired(offset) : undefined;
+    if (expired !== undefined) return { outcome: 'changed', mayHaveStarted: mayBeDelivered(expired, deliveredUntilMs) };
     return alterJob(state, { offset, action, deliveredUntilMs });
   }
 

@@ -6,6 +6,7 @@ import type { Partition } from '../broker-view.ts';
 import type { ReadRecords } from '../delays/delayed-runs.ts';
 import { readBatch } from '../delays/read-batch.ts';
 import { type KeyedRecord, keyHash } from '../order/key-order.ts';
+import type { UnfinishedRecords } from '../runs/unfinished-records.ts';
 import type { SharePartition } from '../state/share-partition.ts';
 import { Expiries, type ExpiringJob } from './expiries.ts';
 import type { ShareContext } from './share-context.ts';
@@ -93,6 +94,11 @@ export class ShareReader {
     read.release();
     if (read.bytes === 0)
       throw new RequestError('OFFSET_NOT_AVAILABLE', `the log has no batch at offset ${from} yet; try again`);
+  }
+
+  /** See {@link Expiries.ended}. */
+  expired(offset: Offset): UnfinishedRecords | undefined {
+    return this.#expiries.ended(offset);
   }
 
   /** Ends the expired jobs in batches that are about to be delivered. Returns whether there were any. */

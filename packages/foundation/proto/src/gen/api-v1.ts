@@ -11856,9 +11856,11 @@ export interface AlterJobRequest {
   readonly change: JobChange;
   /** Up to 64 characters that a retry repeats. A broker that has made the change then repeats its answer. Empty: none. */
   readonly requestId: string;
+  /** Up to 1,000 more records that get the same change. If one lies beyond the end of the log, all outcomes are UNKNOWN. */
+  readonly furtherOffsets: readonly number[];
 }
 export const AlterJobRequest: MessageCodec<AlterJobRequest> = messageCodec<AlterJobRequest>({
-  empty: () => ({ groupId: '', topicId: '', partition: 0, offset: 0, change: jobChangeCodec.empty, requestId: '' }),
+  empty: () => ({ groupId: '', topicId: '', partition: 0, offset: 0, change: jobChangeCodec.empty, requestId: '', furtherOffsets: [] }),
   write(w, m) {
     if (m.groupId !== '') w.uint32(10).string(m.groupId);
     if (m.topicId !== '') w.uint32(18).string(m.topicId);
@@ -11866,6 +11868,11 @@ export const AlterJobRequest: MessageCodec<AlterJobRequest> = messageCodec<Alter
     if (m.offset !== 0) int64Write(w.uint32(32), m.offset);
     if (m.change !== jobChangeCodec.empty) w.uint32(40).int32(jobChangeCodec.number(m.change));
     if (m.requestId !== '') w.uint32(50).string(m.requestId);
+    if (m.furtherOffsets.length > 0) {
+      w.uint32(58).fork();
+      for (const item of m.furtherOffsets) int64Write(w, item);
+      w.ldelim();
+    }
   },
   read(r, end) {
     let groupId: string = '';
@@ -11874,6 +11881,7 @@ export const AlterJobRequest: MessageCodec<AlterJobRequest> = messageCodec<Alter
     let offset: number = 0;
     let change: JobChange = jobChangeCodec.empty;
     let requestId: string = '';
+    const furtherOffsets: number[] = [];
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -11895,11 +11903,17 @@ export const AlterJobRequest: MessageCodec<AlterJobRequest> = messageCodec<Alter
         case 50:
           requestId = r.string();
           break;
+        case 56:
+          furtherOffsets.push(int64Read(r));
+          break;
+        case 58:
+          for (const until = lengthDelimitedEnd(r); r.pos < until; ) furtherOffsets.push(int64Read(r));
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { groupId, topicId, partition, offset, change, requestId };
+    return { groupId, topicId, partition, offset, change, requestId, furtherOffsets };
   },
 });
 
@@ -12007,9 +12021,11 @@ export interface AlterJobResponse {
    * False also if the partition has so many cancellations that it may forget some.
    */
   readonly freesIds: boolean;
+  /** One for each of `further_offsets`. */
+  readonly further: readonly FurtherJob[];
 }
 export const AlterJobResponse: MessageCodec<AlterJobResponse> = messageCodec<AlterJobResponse>({
-  empty: () => ({ errorCode: 0, message: '', currentLeader: undefined, outcome: jobOutcomeCodec.empty, mayHaveStarted: false, freesIds: false }),
+  empty: () => ({ errorCode: 0, message: '', currentLeader: undefined, outcome: jobOutcomeCodec.empty, mayHaveStarted: false, freesIds: false, further: [] }),
   write(w, m) {
     if (m.errorCode !== 0) w.uint32(8).int32(m.errorCode);
     if (m.message !== '') w.uint32(18).string(m.message);
@@ -12017,6 +12033,7 @@ export const AlterJobResponse: MessageCodec<AlterJobResponse> = messageCodec<Alt
     if (m.outcome !== jobOutcomeCodec.empty) w.uint32(32).int32(jobOutcomeCodec.number(m.outcome));
     if (m.mayHaveStarted !== false) w.uint32(40).bool(m.mayHaveStarted);
     if (m.freesIds !== false) w.uint32(48).bool(m.freesIds);
+    for (const item of m.further) writeNested(w, 58, FurtherJob, item);
   },
   read(r, end) {
     let errorCode: number = 0;
@@ -12025,6 +12042,7 @@ export const AlterJobResponse: MessageCodec<AlterJobResponse> = messageCodec<Alt
     let outcome: JobOutcome = jobOutcomeCodec.empty;
     let mayHaveStarted: boolean = false;
     let freesIds: boolean = false;
+    const further: FurtherJob[] = [];
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -12046,11 +12064,45 @@ export const AlterJobResponse: MessageCodec<AlterJobResponse> = messageCodec<Alt
         case 48:
           freesIds = r.bool();
           break;
+        case 58:
+          further.push(readNested(r, FurtherJob));
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { errorCode, message, currentLeader, outcome, mayHaveStarted, freesIds };
+    return { errorCode, message, currentLeader, outcome, mayHaveStarted, freesIds, further };
+  },
+});
+
+/** The fields are those of AlterJobResponse. */
+export interface FurtherJob {
+  readonly outcome: JobOutcome;
+  readonly mayHaveStarted: boolean;
+}
+export const FurtherJob: MessageCodec<FurtherJob> = messageCodec<FurtherJob>({
+  empty: () => ({ outcome: jobOutcomeCodec.empty, mayHaveStarted: false }),
+  write(w, m) {
+    if (m.outcome !== jobOutcomeCodec.empty) w.uint32(8).int32(jobOutcomeCodec.number(m.outcome));
+    if (m.mayHaveStarted !== false) w.uint32(16).bool(m.mayHaveStarted);
+  },
+  read(r, end) {
+    let outcome: JobOutcome = jobOutcomeCodec.empty;
+    let mayHaveStarted: boolean = false;
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 8:
+          outcome = jobOutcomeCodec.name(r.int32());
+          break;
+        case 16:
+          mayHaveStarted = r.bool();
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { outcome, mayHaveStarted };
   },
 });
 

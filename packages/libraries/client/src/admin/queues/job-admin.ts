@@ -59,7 +59,7 @@ export async function listJobs(source: ClientParts, filter: JobFilter, options: 
 export async function alterJob(
   source: ClientParts,
   { group, topic, id }: JobName,
-  change: 'cancel' | 'expire' | 'run',
+  change: 'cancel' | 'run',
   options: CallOptions,
 ): Promise<JobChange> {
   for (const [name, given] of Object.entries({ group, topic, id })) checkText(name, given);
@@ -68,7 +68,15 @@ export async function alterJob(
   const requestId = randomUuid(source.ports.random);
   const responses: AlterJobResponse[] = [];
   for (const { partition, offset } of await findJob(source, { topic, group, id }, remaining())) {
-    const request = { groupId: group, topicId, partition, offset: Number(offset), change, requestId };
+    const request = {
+      groupId: group,
+      topicId,
+      partition,
+      offset: Number(offset),
+      furtherOffsets: [],
+      change,
+      requestId,
+    };
     responses.push(await askLeader(source, topic, ShareApiService.alterJob, request, remaining()));
   }
   const outcome = OUTCOMES.find((each) => responses.some((response) => response.outcome === each)) ?? 'unknown';
@@ -82,6 +90,28 @@ export async function alterJob(
     source.ports.logger.warn('queue.id_not_freed', { group, id, reason });
   }
   return { outcome, mayHaveStarted: responses.some((each) => each.outcome === outcome && each.mayHaveStarted) };
+}
+
+/** Ends the jobs of one partition whose time has passed. Returns for each whether it is certain not to have run. */
+export async function expireJobs(
+  source: ClientParts,
+  { group: groupId, topic, partition }: Pick<JobName, 'group' | 'topic'> & { readonly partition: number },
+  offsets: readonly number[],
+  options: CallOptions,
+): Promise<boolean[]> {
+  const remaining = countDown(source, options);
+  const { topicId } = await source.metadata.awaitTopic(topic, options);
+  const jobs = { offset: present(offsets[0], 'a job'), furtherOffsets: offsets.slice(1) };
+  const request = {
+    groupId,
+    topicId,
+    partition,
+    ...jobs,
+    change: 'expire',
+    requestId: randomUuid(source.ports.random),
+  } as const;
+  const response = await askLeader(source, topic, ShareApiService.alterJob, request, remaining());
+  return [response, ...response.further].map(({ outcome, mayHaveStarted }) => outcome === 'changed' && !mayHaveStarted);
 }
 
 /** Describes the newest job with the id. One that is unfinished counts before one that has ended. */

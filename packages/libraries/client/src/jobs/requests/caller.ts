@@ -1,7 +1,6 @@
 import type { AbortSignalLike } from '@moldau/base';
 import type { RecordHeader } from '@moldau/records';
 import type { BaseClient } from '../../admin/base-client.ts';
-import { alterJob } from '../../admin/queues/job-admin.ts';
 import type { JobName } from '../../admin/queues/job-types.ts';
 import { errorText, MoldauError } from '../../core/base/errors.ts';
 import { LinkedAbortController, throwIfAborted, within } from '../../core/base/waiting.ts';
@@ -10,15 +9,12 @@ import { jobTimeOf } from '../../core/ports/ports.ts';
 import type { Message } from '../../core/records/record.ts';
 import type { DeclaredTopic } from '../../core/typed/typed-topic.ts';
 import type { ClusterClock } from './cluster-clock.ts';
+import { LateJobs } from './late-jobs.ts';
 import { ReplyReader } from './reply-reader.ts';
 import { requestHeaders, resultOf } from './request-records.ts';
 
 /** Maximum number of requests of one queue that a client awaits. Each takes a few KB. */
 const REQUESTS_MAX = 100_000;
-/** Time after its timeout in which a request asks the leader to expire its job. */
-const EXPIRE_MS_MAX = 1_000;
-/** Maximum number of those calls at a time. Workers expire the other jobs when they get them. */
-const EXPIRING_MAX = 500;
 
 /** The queue to which a caller sends. */
 interface CalledQueue extends Omit<JobName, 'id'> {
@@ -31,11 +27,16 @@ interface JobRequest {
   readonly timeoutMs: number;
   readonly signal: AbortSignalLike | undefined;
   /** Sends the job with these headers too. */
-  readonly send: (headers: readonly RecordHeader[]) => Promise<{ readonly partition: number; readonly offset: bigint }>;
+  readonly send: (headers: readonly RecordHeader[]) => Promise<JobPosition>;
 }
 
-/** How far the job of a request has come: a text is its position, as `@PARTITION:OFFSET`. */
-type Progress = 'unsent' | 'sending' | `@${string}`;
+interface JobPosition {
+  readonly partition: number;
+  readonly offset: bigint;
+}
+
+/** How far the job of a request has come. */
+type Progress = 'unsent' | 'sending' | JobPosition;
 
 /** Sends the requests of a queue, and awaits their replies. */
 export class Caller {
@@ -43,14 +44,15 @@ export class Caller {
   readonly #clusterClock: ClusterClock;
   readonly #queue: CalledQueue;
   readonly #aborter = new LinkedAbortController();
+  readonly #lateJobs: LateJobs;
   #reader: ReplyReader | undefined;
   #awaited = 0;
-  #expiring = 0;
 
   constructor(client: BaseClient, clusterClock: ClusterClock, queue: CalledQueue) {
     this.#client = client;
     this.#clusterClock = clusterClock;
     this.#queue = queue;
+    this.#lateJobs = new LateJobs(partsOf(client), queue, this.#aborter);
   }
 
   /** See `Queue.request`. */
@@ -85,7 +87,7 @@ export class Caller {
       progress = 'sending';
       const expiresMs = this.#clusterClock.wallMs() + deadlineMs - clock.nowMs();
       const { partition, offset } = await send(requestHeaders(expiresMs, address));
-      if (offset >= 0n) progress = `@${partition}:${offset}`;
+      if (offset >= 0n) progress = { partition, offset };
     };
     const read = reply.catch((error: unknown) => {
       throw progress === 'unsent' ? error : this.#unread(error);
@@ -108,23 +110,17 @@ export class Caller {
   }
 
   /** Ends a job that still waits, and returns the error of its request. Only the leader knows whether it has run. */
-  async #expire(progress: Progress, timeoutMs: number): Promise<MoldauError> {
-    const { group, topic } = this.#queue;
+  async #expire(progress: Exclude<Progress, 'unsent'>, timeoutMs: number): Promise<MoldauError> {
     const unknown = (why: string, cause?: unknown): MoldauError =>
       this.#late(timeoutMs, 'OUTCOME_UNKNOWN', `its job may have run, and will not start any more (${why})`, cause);
     if (progress === 'sending') return unknown('no broker has confirmed it');
-    if (this.#expiring >= EXPIRING_MAX) return unknown('too many requests are late to ask about each');
-    this.#expiring++;
     try {
-      const limits = { timeoutMs: EXPIRE_MS_MAX, signal: this.#aborter };
-      const ended = await alterJob(partsOf(this.#client), { group, topic, id: progress }, 'expire', limits);
-      if (ended.outcome !== 'changed' || ended.mayHaveStarted) return unknown(`see the fate of job ${progress}`);
-      return this.#late(timeoutMs, 'TIMED_OUT', 'no worker has started its job, and none will');
+      if (await this.#lateJobs.expire(progress))
+        return this.#late(timeoutMs, 'TIMED_OUT', 'no worker has started its job, and none will');
+      return unknown(`see the fate of job @${progress.partition}:${progress.offset}`);
     } catch (cause) {
       if (!(cause instanceof MoldauError)) throw cause;
       return unknown(`its leader could not be asked: ${cause.message}`, cause);
-    } finally {
-      this.#expiring--;
     }
   }
 

@@ -266,3 +266,32 @@ test('request: ids, delays, a queue without a result and a foreign topic for the
     const plain = client.queue(defineQueue('plain', { value: json<number>() }));
     await expect(plain.request(1)).rejects.toThrow('give defineQueue a schema or a codec as result');
   }));
+
+test('request: thousands that time out at once unrun all end with TIMED_OUT, and promptly', () =>
+  world.asAdmin(async (client, ports) => {
+    const declared = queueOf('crowd');
+    await client.ensureQueue(declared);
+    const queue = client.queue(declared);
+    const startMs = ports.clock.nowMs();
+    const codes = await Promise.all(
+      Array.from({ length: 2_100 }, () => codeOf(queue.request('job', { timeout: '2s' }))),
+    );
+    expect(new Set(codes)).toEqual(new Set(['TIMED_OUT']));
+    expect(ports.clock.nowMs() - startMs).toBeLessThan(2_500);
+    expect(await queue.counts()).toMatchObject({ waiting: 0, expired: 2_100 });
+  }));
+
+test('request: it ends with TIMED_OUT also if the leader has expired its job before the caller asks', () =>
+  world.asAdmin(async (client, ports) => {
+    const declared = queueOf('overtaken');
+    await client.ensureQueue(declared);
+    const late = { after: (ms: number, run: () => void) => ports.timers.after(ms + 2_000, run) };
+    const jobTime = { clock: ports.clock, timers: { ...ports.timers, ...late } };
+    await using caller = new Client({ ...ports, jobTime }, { bootstrap: bootstrapBrokers() });
+    const outcome = codeOf(caller.queue(declared).request('job', { timeout: '1s' }));
+    await sleep(ports, 1_100);
+    client.worker(declared, {}, () => 'ran');
+    await sleep(ports, 1_500);
+    expect(await client.queue(declared).counts()).toMatchObject({ expired: 1 });
+    expect(await outcome).toBe('TIMED_OUT');
+  }));
