@@ -68,7 +68,7 @@ test('compaction: each replica compacts its own log', async () => {
 });
 
 test('compaction: a Kafka fetch that finds only an emptied batch gets a marker, past which kafkajs moves', async () => {
-  const world = new CompactionWorld('emptied');
+  const world = new CompactionWorld('emptied', {}, {});
   await world.start();
   // The last batch of a producer stays, because of its sequence.
   const builder = new BatchBuilder({ producer: { producerId: 7, producerEpoch: 0, baseSequence: 0 } });

@@ -190,6 +190,7 @@ test('job ids: the next leader knows which are free by a cancellation', async ()
     topicId: world.topicId,
     partition: 0,
     offset: 0,
+    furtherOffsets: [],
     change: 'cancel',
     requestId: '',
   } as const;

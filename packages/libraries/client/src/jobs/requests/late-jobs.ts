@@ -35,27 +35,32 @@ export class LateJobs {
       isUnrun: Promise.withResolvers<boolean>(),
     };
     const waiting = this.#waiting.get(partition);
-    if (waiting === undefined) void this.#askUntilDone(partition, [job]);
+    if (waiting === undefined) this.#askNext(partition, [job]);
     else waiting.push(job);
     return job.isUnrun.promise;
   }
 
-  async #askUntilDone(partition: number, waiting: LateJob[]): Promise<void> {
+  #askNext(partition: number, waiting: LateJob[]): void {
+    const jobs = waiting.splice(0, CALL_JOBS_MAX);
+    if (jobs.length === 0) {
+      this.#waiting.delete(partition);
+      return;
+    }
     this.#waiting.set(partition, waiting);
-    while (waiting.length > 0) {
-      const jobs = waiting.splice(0, CALL_JOBS_MAX);
-      try {
-        const limits = { timeoutMs: CALL_MS + jobs.length, signal: this.#signal };
-        const offsets = jobs.map(({ offset }) => offset);
-        const areUnrun = await expireJobs(this.#source, { ...this.#queue, partition }, offsets, limits);
+    const limits = { timeoutMs: CALL_MS + jobs.length, signal: this.#signal };
+    const offsets = jobs.map(({ offset }) => offset);
+    expireJobs(this.#source, { ...this.#queue, partition }, offsets, limits).then(
+      (areUnrun) => {
         for (const [index, { isUnrun }] of jobs.entries()) isUnrun.resolve(areUnrun[index] === true);
-      } catch (error) {
+        this.#askNext(partition, waiting);
+      },
+      (error: unknown) => {
         // In an outage, those that have waited for as long as a call do not wait for one failure after the other.
         const overdueMs = this.#source.ports.clock.nowMs() - CALL_MS;
         const overdue = waiting.splice(0, waiting.findLastIndex(({ sinceMs }) => sinceMs <= overdueMs) + 1);
         for (const { isUnrun } of [...jobs, ...overdue]) isUnrun.reject(error);
-      }
-    }
-    this.#waiting.delete(partition);
+        this.#askNext(partition, waiting);
+      },
+    );
   }
 }
