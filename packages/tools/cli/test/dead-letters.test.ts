@@ -1,5 +1,6 @@
 import { HOUR_MS, utf8Decode } from '@moldau/base';
 import { type Client, createClient, defineQueue, defineTopic, json, string } from '@moldau/client';
+import { openSender } from '@moldau/gateway';
 import { JOB_GROUP, JOB_ID, withDeadLetterFacts } from '@moldau/records';
 import { streams } from '@moldau/streams';
 import { type Cluster, startCluster } from '@moldau/testing';
@@ -261,3 +262,10 @@ test.each(['last', 'history'])(
     expect(await stateOf('eve')).toBeUndefined();
   },
 );
+
+test('dead-letter: a sender that could not see the key.index of its target names the missing right', async () => {
+  await cluster.createTopic('unseen', { partitions: 1, configs: { 'key.index': 'last' } });
+  await using sender = await openSender(client, 'odd', new AbortController().signal);
+  const record = { key: new Uint8Array(1), value: new Uint8Array(1) };
+  await expect(sender.step([['unseen', record]], [])).rejects.toThrow(/^topic unseen has key.index.*DescribeConfigs/);
+});
