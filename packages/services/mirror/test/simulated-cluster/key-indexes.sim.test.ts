@@ -40,7 +40,12 @@ describe.each(['last', 'history'])('key.index=%s', (keyIndex) => {
   async function begin(world: MirrorWorld) {
     await world.east.admin.createTopics([{ name: 't', partitions: 1, configs: { 'key.index': keyIndex, ...QUICK } }]);
     await write(world.east, ['ann=secret', 'bob=1', 'bob=2']);
-    expect(await world.link({ groups: [] })).toEqual([]);
+    const kinds: string[] = [];
+    await world.link(
+      { groups: [] },
+      { ...CALL, onDifferences: (found) => kinds.push(...found.map(({ kind }) => kind)) },
+    );
+    expect(kinds).not.toContain('configs');
     const copier = world.copier();
     await world.until('the copy exists', async () =>
       (await world.west.admin.describeTopics()).some(({ name }) => name === 't'),

@@ -243,20 +243,13 @@ export class MirrorWorld {
     return { source: new Client(this.ports, { bootstrap: from.kafka }), target: to.client };
   }
 
-  /** Returns the differences of configs that `mirror create` would show. */
-  async link(wanted: Partial<NewLink> = {}): Promise<readonly string[]> {
-    const shown: string[] = [];
+  async link(wanted: Partial<NewLink> = {}, options: Parameters<typeof createLink>[2] = CALL): Promise<void> {
     const defaults = { sourceProfile: '', topics: ['*'], groups: ['*'], copiesAcls: true, bytesPerSecondMax: 0 };
     await createLink(
       this.clusters(),
       { name: LINK, sourceAddresses: this.east.kafka, ...defaults, ...wanted },
-      {
-        ...CALL,
-        onDifferences: (found) =>
-          shown.push(...found.flatMap(({ kind, message }) => (kind === 'configs' ? message : []))),
-      },
+      options,
     );
-    return shown;
   }
 
   async failOver(
