@@ -13,6 +13,7 @@ const PROGRESS_PREFIX = 'to.';
 const POSITION_PREFIX = 'at.';
 const SENT_PREFIX = 'sent.';
 const PLAIN_FIELDS = [
+  'secondMs',
   'updatedMs',
   'compactedMs',
   'cleanOffset',

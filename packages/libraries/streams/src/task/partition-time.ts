@@ -2,10 +2,10 @@
  * The time of one partition of a source. It never passes the wall clock, so no punctual record is late. Up to there, it
  * follows small steps at once. A **jump** may be a gap in the input or a wrong clock, and only the records after it can
  * tell: after a gap they all have the new time. Until then the record is processed like any other, but closes no window.
- * An error in this direction only delays results.
+ * An error in this direction only delays results. Silence tells nothing, so no record is ever its own witness.
  */
-import { FUTURE_MS_MAX, QUIET_AFTER_MS } from './progress.ts';
-import type { TimeHost } from './task.ts';
+import { FUTURE_MS_MAX, GRACE_MS_DEFAULT, QUIET_AFTER_MS } from './progress.ts';
+import type { TaskHost, TimeHost } from './task.ts';
 import type { TimeReport } from './time-report.ts';
 
 /** A clock that is less ahead leaves the other half of the default grace to disorder. */
@@ -21,11 +21,14 @@ export class PartitionTime {
   /** Whether further records may be there already. */
   hasBacklog = false;
   readonly #host: TimeHost;
+  readonly #wallClockMs: () => number;
   /** Steps are measured from the last record. From the largest time, a fast clock could creep away from the others. */
   #lastMs: number;
   #witnessCount: number;
   /** The time of the last record, if it has not followed that; otherwise -1. */
   #latestMs: number;
+  /** How far another record, or the wall clock when it was read, bears that record out; otherwise -1. */
+  #secondMs: number;
   /** The time that all witnesses have reached. */
   #commonMs: number;
   /** When it first was at its end after the last record. */
@@ -35,11 +38,16 @@ export class PartitionTime {
   /** The last reading of the wall clock. Infinity in a test driver. */
   #presentMs = -1;
 
-  constructor(host: TimeHost, { timeMs = -1, jumpMs, witnesses }: Pick<TimeReport, 'timeMs' | 'jumpMs' | 'witnesses'>) {
-    this.#host = host;
+  constructor(
+    host: Pick<TaskHost, 'time' | 'wallClockMs'>,
+    { timeMs = -1, jumpMs, secondMs, witnesses }: Pick<TimeReport, 'timeMs' | 'jumpMs' | 'secondMs' | 'witnesses'>,
+  ) {
+    this.#host = host.time;
+    this.#wallClockMs = () => host.wallClockMs();
     this.timeMs = timeMs;
     this.#lastMs = timeMs;
     this.#latestMs = jumpMs ?? -1;
+    this.#secondMs = secondMs ?? -1;
     this.#witnessCount = witnesses?.count ?? 0;
     this.#commonMs = witnesses?.commonMs ?? -1;
   }
@@ -47,6 +55,10 @@ export class PartitionTime {
   /** The target of a jump that is in doubt, or of a step into the future. */
   get jumpMs(): number | undefined {
     return this.#latestMs >= 0 ? this.#latestMs : undefined;
+  }
+
+  get secondMs(): number | undefined {
+    return this.#secondMs > this.timeMs ? this.#secondMs : undefined;
   }
 
   /** They are committed, so that a restart does not change which records of a backlog are late. */
@@ -70,11 +82,14 @@ export class PartitionTime {
       this.#lastMs = this.#possibleMs(timeMs, sentMs);
       this.raise(this.#lastMs);
       this.#latestMs = timeMs > this.timeMs ? timeMs : -1;
+      this.#secondMs = -1;
       this.#witnessCount = Math.max(0, this.#witnessCount - OBJECTION_WEIGHT);
       this.#agreedSinceMs = undefined;
       if (this.#witnessCount === 0) this.#commonMs = -1;
       return;
     }
+    const isPresent = Math.abs(timeMs - this.#wallClockMs()) <= STEP_MS_MAX;
+    this.#secondMs = isPresent ? timeMs : Math.min(timeMs, this.#latestMs);
     if (timeMs > this.#latestMs || timeMs < this.#latestMs - STEP_MS_MAX) this.#latestMs = timeMs;
     const stepMs = timeMs - this.#commonMs;
     if (this.#commonMs < 0 || stepMs < -STEP_MS_MAX || (stepMs > 0 && stepMs <= STEP_MS_MAX)) this.#commonMs = timeMs;
@@ -82,9 +97,9 @@ export class PartitionTime {
   }
 
   /**
-   * Notes that no record follows for now. The last record counts if it agrees with the wall clock, or when the partition
-   * has become quiet. If records have kept coming for as long without an objection, the time that all have reached
-   * counts. Returns whether the time has advanced.
+   * Notes that no record follows for now. The last record counts as far as it is borne out: at once if it is of the
+   * present, and otherwise when the partition has become quiet. If records have kept coming for as long without an
+   * objection, the time that all have reached counts. Returns whether the time has advanced.
    */
   noteEnd(): boolean {
     this.hasBacklog = false;
@@ -92,7 +107,9 @@ export class PartitionTime {
     const { quietAfterMs } = this.#host;
     const waitMs = Number.isFinite(quietAfterMs) ? quietAfterMs : QUIET_AFTER_MS;
     const [beforeMs, nowMs, presentMs] = [this.timeMs, this.#host.nowMs(), this.#readClock()];
-    const lastMs = Math.min(this.#latestMs, presentMs);
+    const secondMs = Math.max(this.#secondMs, this.timeMs);
+    // A lead within the default grace makes no record late that is in order.
+    const lastMs = Math.min(this.#latestMs <= secondMs + GRACE_MS_DEFAULT ? this.#latestMs : secondMs, presentMs);
     this.#endSinceMs ??= nowMs;
     if (this.#commonMs >= 0) this.#agreedSinceMs ??= nowMs;
     if (Math.abs(this.#latestMs - presentMs) <= STEP_MS_MAX || nowMs - this.#endSinceMs >= waitMs)
@@ -100,6 +117,11 @@ export class PartitionTime {
     else if (nowMs - (this.#agreedSinceMs ?? nowMs) >= waitMs) this.#believe(Math.min(this.#commonMs, lastMs));
     if (this.timeMs >= this.#latestMs) this.#latestMs = -1;
     return this.timeMs > beforeMs;
+  }
+
+  /** Stands in for the witness of its last record. */
+  vouch(): void {
+    this.#secondMs = this.#latestMs;
   }
 
   /** Takes a time that is known to be reached. */

@@ -63,13 +63,14 @@ export class TaskContext {
     this.host = host;
     this.followed = followed;
     this.farAhead = farAhead;
-    for (const [source, { streamTimeMs, timeMs = -1, jumpMs, witnesses, joined, updatedMs }] of host.time.reports) {
+    for (const [source, report] of host.time.reports) {
+      const { streamTimeMs, timeMs = -1, joined, updatedMs } = report;
       this.joined = later(this.joined, joined ?? BEFORE_ALL);
       this.updatedMs = Math.max(this.updatedMs, updatedMs ?? -1);
       this.streamTimeMs = Math.max(this.streamTimeMs, streamTimeMs);
       // Only a followed source has a time of its own in the commit.
       const startMs = followed.has(source) || host.time.reports.size > 1 ? timeMs : streamTimeMs;
-      this.sourceTimes.set(source, new PartitionTime(host.time, { timeMs: startMs, jumpMs, witnesses }));
+      this.sourceTimes.set(source, new PartitionTime(host, { ...report, timeMs: startMs }));
     }
   }
 

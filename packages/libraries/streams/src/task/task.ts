@@ -111,6 +111,8 @@ export interface Task {
   raiseTime(source: TopicRef, timeMs: number): void;
   /** Notes that it has processed all records that a source has for now. */
   noteEnd(source: TopicRef): void;
+  /** Notes that the last record of a source has a right time, which only a test can know. */
+  vouch(source: TopicRef): void;
   /** Lets the steps follow the time of the sources. Returns true if closed windows remain for the next call. */
   advance(): boolean;
   /** Returns what to commit with the offset of a source. It holds for all that the task has sent so far. */

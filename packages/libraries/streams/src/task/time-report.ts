@@ -10,6 +10,8 @@ export interface TimeReport {
   readonly timeMs: number | undefined;
   /** A later time of this source, which is still in doubt. */
   readonly jumpMs?: number | undefined;
+  /** How far another record or the wall clock bears that time out. */
+  readonly secondMs?: number | undefined;
   /** The records that bear a jump out so far, and the time that all of them have reached. */
   readonly witnesses?: { readonly count: number; readonly commonMs: number } | undefined;
   /** The latest place of a record that the task has joined with a table. */

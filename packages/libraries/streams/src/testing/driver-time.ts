@@ -43,13 +43,17 @@ export class DriverTime {
     };
   }
 
-  /** Lets all partitions become quiet, without a turn of the wall clock. Returns whether a step may notice that. */
+  /**
+   * Lets all partitions become quiet, without a turn of the wall clock. Their last records count as those of the present,
+   * since the clock of a test says nothing about its timestamps. Returns whether a step may notice that.
+   */
   wait(tasks: readonly DrivenTask[]): boolean {
     const { carried, pools } = this.#plan;
     const waitsForOthers =
       carried.size > 0 || pools.some(({ length }) => length > 1) || tasks.some(({ partition }) => partition > 0);
     const hasJump = tasks.some(({ task, sources }) => sources.some((each) => task.report(each).jumpMs !== undefined));
     if (!waitsForOthers && !hasJump) return false;
+    for (const { task, sources } of tasks) for (const source of sources) task.vouch(source);
     this.#waitedMs += Number.isFinite(this.#quietAfterMs) ? this.#quietAfterMs : QUIET_AFTER_MS;
     return true;
   }

@@ -6,6 +6,7 @@
  */
 import { getOrCreate } from '@moldau/base';
 import type { Place } from '../task/place.ts';
+import { FUTURE_MS_MAX } from '../task/progress.ts';
 import { type TimeReport, tagOf } from '../task/time-report.ts';
 import type { CarriedTopic, TimePlan } from '../topology/time-plan.ts';
 import { type Mark, Marks } from './marks.ts';
@@ -131,7 +132,13 @@ export class TimeBoard {
     const timeOf = ({ sighting: { report } }: Seen): number =>
       report.timeMs ?? (report.streamTimeMs <= horizonMs ? report.streamTimeMs : -1);
     const history = getOrCreate(this.#histories, pool, () => []);
-    const largestMs = members.reduce((most, each) => Math.max(most, timeOf(each)), -1);
+    // The last records of two partitions bear each other out.
+    const jumps = members.flatMap(({ isQuiet, sighting }) => (isQuiet ? (sighting.report.jumpMs ?? []) : []));
+    const sharedMs = Math.min(
+      jumps.sort((left, right) => right - left)[1] ?? -1,
+      Math.floor(horizonMs - FUTURE_MS_MAX),
+    );
+    const largestMs = members.reduce((most, each) => Math.max(most, timeOf(each)), sharedMs);
     if (largestMs > (history.at(-1)?.timeMs ?? -1)) {
       if (history.length === HISTORY_COUNT_MAX || history.at(-1)?.atMs === nowMs) history.pop();
       history.push({ atMs: nowMs, timeMs: largestMs });

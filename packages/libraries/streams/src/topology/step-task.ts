@@ -54,6 +54,9 @@ export function createTask(
       task.streamTimeMs = Math.max(task.streamTimeMs, time.timeMs);
       task.streamSchedules.runDue(task.streamTimeMs);
     },
+    vouch({ name }) {
+      task.sourceTimes.get(name)?.vouch();
+    },
     advance() {
       task.isReleasing = false;
       for (const run of task.advancers.toReversed()) run();
@@ -63,12 +66,13 @@ export function createTask(
       const progress = new Map<string, number>();
       for (const feed of task.feeds)
         progress.set(feed.tag, Math.min(feed.progressMs(), progress.get(feed.tag) ?? Number.POSITIVE_INFINITY));
-      const { timeMs, jumpMs, witnesses } = task.sourceTimes.get(name) ?? {};
+      const { timeMs, jumpMs, secondMs, witnesses } = task.sourceTimes.get(name) ?? {};
       return {
         // -1 would say that it has processed no record.
         streamTimeMs: Math.max(task.streamTimeMs, Math.min(0, task.largestMs)),
         timeMs: followed.has(name) ? timeMs : undefined,
         jumpMs,
+        secondMs,
         witnesses,
         joined: task.joined.timeMs < 0 ? undefined : task.joined,
         updatedMs: task.updatedMs < 0 ? undefined : task.updatedMs,

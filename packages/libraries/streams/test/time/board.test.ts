@@ -128,7 +128,11 @@ test('offset metadata: it has positions, and the history of the source of a tabl
 });
 
 test('offset metadata: it has a jump that is in doubt', () => {
-  const text = 'streamTimeMs=5 jumpMs=90000 witnesses=7 commonMs=80000 moldau.addresses=1';
-  expect(decodeMetadata(text)).toMatchObject({ jumpMs: 90_000, witnesses: { count: 7, commonMs: 80_000 } });
+  const text = 'streamTimeMs=5 jumpMs=90000 witnesses=7 commonMs=80000 secondMs=85000 moldau.addresses=1';
+  expect(decodeMetadata(text)).toMatchObject({
+    jumpMs: 90_000,
+    secondMs: 85_000,
+    witnesses: { count: 7, commonMs: 80_000 },
+  });
   expect(encodeMetadata(decodeMetadata(text))).toBe(text);
 });

@@ -43,7 +43,8 @@ export interface Case {
 
 /** The value of a record whose time closes all windows. No topology passes it on. */
 export const END = 'end';
-export const END_MS = 100_000;
+/** Near enough for a single record to move the time. */
+export const END_MS = 50_000;
 
 const groupOf = (value: string): string => value.slice(0, 1);
 const read = (builder: Builder, from = LEFT) =>

@@ -108,18 +108,18 @@ describe('event time on a cluster', () => {
   test.each([true, false])('a quiet partition closes as the others advance; regrouped: %s', async (isRegrouped) => {
     const on = await stage({ partitions: 3 });
     await send(on, 0, 0);
-    await send(on, 1, HOUR_MS);
+    await send(on, 1, HOUR_MS, HOUR_MS);
     const first = await on.run(windowing({ isFinal: true, isRegrouped }), { quietAfterMs: 50 });
     await until(on.totals).toEqual({ a0: 1 });
     await first.close();
     await on.run(windowing({ isFinal: true, isRegrouped }), { quietAfterMs: 50, wallClockDelayMs: 1_000 });
-    await until(on.totals).toEqual({ a0: 1, a60: 1 });
+    await until(on.totals).toEqual({ a0: 1, a60: 2 });
   });
 
   test('an older record after a pause is late, and the log names quietAfterMs', async () => {
     const on = await stage();
     await send(on, 0, 0);
-    await send(on, 1, HOUR_MS);
+    await send(on, 1, HOUR_MS, HOUR_MS);
     await on.run(windowing({ isFinal: true }), { quietAfterMs: 50 });
     await until(on.totals).toEqual({ a0: 1 });
     await send(on, 0, 1);

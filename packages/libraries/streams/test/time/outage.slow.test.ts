@@ -50,7 +50,7 @@ test.each([
 
   await (outage === 'a dead follower' ? on.cluster.kill(3) : on.cluster.stop(3));
   const held = Promise.all([send(1, 1), send(1, 2)]);
-  await send(0, 5);
+  await Promise.all([send(0, 5), send(0, 5)]);
   await until(() => on.logged('streams.time_waits')[0]).toMatchObject({
     topic: 'in',
     partition: 1,

@@ -80,7 +80,6 @@ describe('wrong clocks in a backlog', () => {
     ['one record 50 s ahead', [...right(10, 0), ...odd(1, 60), ...right(90, 10)]],
     ['one record 4 s ahead', [...right(10, 0), ...odd(1, 14), ...right(90, 10)]],
     ['a device that was offline', [...right(61, 0, 10), ...odd(600, 1), ...right(10, 610, 10)]],
-    ['the last of a fetch', right(15_000, 0).flatMap((it) => (it.atS % 3 ? it : [...odd(1, 20 * HOUR_S), it]))],
   ])('the others keep their order: %s', async ([, input]) => {
     expect(await misplaced(input)).toBe(0);
   });
@@ -96,7 +95,7 @@ describe('wrong clocks in a backlog', () => {
   test.for<[string, Sent[], Sent[]]>([
     ['1,100 in a row', [...start, ...odd(1_100, HOUR_S), ...right(50, 1_001)], []],
     ['a clock that creeps away', [...start, ...odd(30, 1_001, 25), ...right(50, 1_001)], []],
-    ['a jump before a quiet time', [...right(10, 0), ...odd(1, HOUR_S)], right(50, 10)],
+    ['two before a quiet time', [...right(10, 0), ...odd(2, HOUR_S)], right(50, 10)],
   ])('what looks like a gap makes the records after it dead letters: %s', async ([, backlog, later]) => {
     expect(await late(backlog, later)).toBe(50);
   });

@@ -54,6 +54,38 @@ describe('wrong clocks', () => {
       expect(expected.length).toBeGreaterThanOrEqual(20);
       for (const [name, clock] of Object.entries(CLOCKS)) expect(resultsWith(clock), name).toEqual(expected);
     });
+
+    test.each([
+      ['an old time', BASE_MS + HOUR_MS],
+      ['minutes in the future', BASE_MS + 24 * HOUR_MS + 2 * MINUTE_MS],
+      ['years in the future', BASE_MS + 87_600 * HOUR_MS],
+    ])('in a replay, one record with %s makes no other late after a quiet time', (_name, wrongMs) => {
+      for (const [countBefore, isRestarted] of [0, 5].flatMap((count) => [
+        [count, false] as const,
+        [count, true] as const,
+      ])) {
+        const driver = driverOf(define, { partitions: 3, wallClockMs: BASE_MS + 24 * HOUR_MS });
+        const positions = range(20).map((index) => ({
+          key: `${index}`,
+          value: '',
+          timestamp: BASE_MS + 1_000 * index,
+        }));
+        driver.pipe(LEFT, [...positions.slice(0, countBefore), { key: 'wrong', value: '', timestamp: wrongMs }]);
+        if (isRestarted) driver.restart();
+        for (const _ of range(5)) driver.advanceWallClock('1m');
+        driver.pipe(LEFT, positions.slice(countBefore));
+        expect(driver.deadLetters, `after ${countBefore} records`).toEqual([]);
+      }
+    });
+  });
+
+  test('the witness of the last record counts also after a restart', () => {
+    const driver = driverOf(counting(tumbling('1m')));
+    play(driver, `k=a@0 k=b@${HOUR_MS} k=c@${2 * HOUR_MS}`);
+    driver.restart();
+    driver.advanceWallClock('10s');
+    play(driver, `k=d@1 k=e@${HOUR_MS}`);
+    expect(driver.deadLetters.map(({ timestamp }) => timestamp)).toEqual([1]);
   });
 
   test('a record that is ahead is counted in its own window', () => {
@@ -126,7 +158,7 @@ describe('time of a partition', () => {
       nowMs: () => passedMs,
       horizonMs: () => wallMs + passedMs + FUTURE_MS_MAX,
     };
-    const time = new PartitionTime(host, { timeMs, jumpMs: undefined });
+    const time = new PartitionTime({ time: host, wallClockMs: () => wallMs + passedMs }, { timeMs });
     return {
       time,
       /** Returns its time after it has been at its end for so long. */
@@ -149,16 +181,20 @@ describe('time of a partition', () => {
     expect(time.timeMs).toBeGreaterThanOrEqual(timeAt(stepMs === 100 ? 5 * WITNESS_COUNT - 1 : 3 * WITNESS_COUNT - 5));
   });
 
-  test('a jump to the present counts at once, another one when it is quiet, and none beyond the wall clock', () => {
-    const wallMs = BASE_MS + 2 * HOUR_MS;
-    const timesAfter = (jumpMs: number): number[] => {
-      const { time, after } = partition(BASE_MS, wallMs);
-      time.note(jumpMs, jumpMs);
-      return [after(0), after(QUIET_AFTER_MS)];
-    };
-    expect(timesAfter(wallMs)).toEqual([wallMs, wallMs]);
-    expect(timesAfter(wallMs - HOUR_MS)).toEqual([BASE_MS, wallMs - HOUR_MS]);
-    expect(timesAfter(wallMs + HOUR_MS)).toEqual([BASE_MS, wallMs + QUIET_AFTER_MS]);
+  const WALL_MINUTE = 120;
+  test.each([
+    ['one record of the present counts at once', [WALL_MINUTE], [WALL_MINUTE, WALL_MINUTE, WALL_MINUTE]],
+    ['one old record never counts', [60], [0, 0, 0]],
+    ['one record of the future never counts, also when the clock reaches it', [WALL_MINUTE + 2], [0, 0, 0]],
+    ['one record within the default grace counts when it is quiet', [1], [0, 1, 1]],
+    ['two records count when it is quiet', [60, 61], [0, 61, 61]],
+    ['of sparse records, all but the last count', [10, 20, 30], [0, 20, 20]],
+    ['a record after a wrong one counts', [60, 10], [0, 10, 10]],
+    ['two records of the future count up to the wall clock', [200, 200], [0, WALL_MINUTE + 1, WALL_MINUTE + 2]],
+  ])('after a jump, %s', (_name, minutes, expected) => {
+    const { time, after } = partition(BASE_MS, BASE_MS + WALL_MINUTE * MINUTE_MS);
+    for (const minute of minutes) time.note(BASE_MS + minute * MINUTE_MS, 0);
+    expect([0, MINUTE_MS, MINUTE_MS].map((idleMs) => (after(idleMs) - BASE_MS) / MINUTE_MS)).toEqual(expected);
   });
 
   test('small steps do not take it beyond the wall clock, and the last one counts when the clock reaches it', () => {

@@ -193,7 +193,7 @@ function drawInputs(setting: Setting, random: SimRandom): Input[][] {
   }
   const endMs = Math.max(...parts.flat().map((it) => (it.isAhead ? 0 : it.timeMs))) + closingMs;
   if (holdsBack) {
-    // One record in each partition that has any, or in just one, closes all windows.
+    // One record in each partition that has any, or in just one, closes all windows. See `withWitness`.
     const used = new Map(traffic.map((input) => [`${input.topic}/${input.partition}`, input]));
     const closing = [...used.values()].filter((input) => roleOf(setting, input) === 'stream');
     for (const { topic, partition, key } of random.chance(0.7) ? closing : closing.slice(0, 1))
@@ -253,6 +253,12 @@ function drawTraffic(setting: Setting, random: SimRandom, { startMs, count }: { 
       it === victim && inputs.every((other) => other.timeMs !== timeMs) ? { ...it, timeMs } : it,
     );
   }
+  // In a replay, a time can be far ahead of all others, and still be too old for one of the present.
+  // A joined table cannot tell it from its own lag, and reports the updates before that time as missed.
+  const pastMs = WALL_ORIGIN_MS - 40_000;
+  const isReplay = setting.isLive && unitMs > TICK_MS && pastMs - nowMs > GRACE_MS_DEFAULT;
+  if (isReplay && !inputs.some(({ isJoined }) => isJoined) && near.chance(0.5))
+    return inputs.map((it) => (it === victim ? { ...it, timeMs: pastMs, isAhead: true, isPast: true } : it));
   const isUnchecked = sources.some(({ topic, hasTimeInValue }) => topic === victim?.topic && hasTimeInValue);
   const aheadMs = isUnchecked ? (random.chance(0.5) ? 3_650 : 0.5) * DAY_MS : 50 * 60_000;
   return inputs.map((it) => (it === victim ? { ...it, timeMs: WALL_ORIGIN_MS + aheadMs, isAhead: true } : it));
@@ -276,13 +282,18 @@ function drawScript(setting: Setting, [rows = [], first = [], ...later]: Input[]
   const all = (act: 'start' | 'close'): Action[] =>
     Array.from({ length: instanceCount }, (_, instance) => ({ act, instance }));
   const wait = (ms: number): Action => ({ act: 'wait', ms });
-  const send = (inputs: readonly Input[]): Action => ({ act: 'send', inputs });
+  const closing = [...first, ...later.flat()].filter(({ value }) => value === 'end');
+  // Nothing tells a single record that is far ahead from one with a wrong clock, so that one is sent twice.
+  const withWitness = (it: Input): Input[] => (closing.length === 1 && it === closing[0] ? [it, { ...it }] : [it]);
+  const send = (inputs: readonly Input[]): Action => ({ act: 'send', inputs: inputs.flatMap(withWitness) });
   const running: Action[][] = isLive
     ? first.map((input) => [wait(random.between(0, 2 * TICK_MS)), send([input])])
     : Array.from({ length: 30 }, () => [wait(random.between(0, TICK_MS))]);
   // Partitions become quiet meanwhile, and stream time then believes their records.
   if (isLive && (random.chance(0.6) || trouble === 'late records'))
     running[Math.floor(running.length / 4)]?.push(wait(QUIET_MS));
+  if (isLive && random.fork('silence').chance(0.5))
+    running[first.findIndex(({ isAhead }) => isAhead)]?.push(wait(QUIET_MS), wait(QUIET_MS));
   const isShaken = trouble === 'restarts' || trouble === 'kills';
   for (let count = isShaken ? 1 + (random.uint32() % 3) : Number(random.chance(0.15)); count > 0; count--) {
     const instance = random.uint32() % instanceCount;

@@ -9,10 +9,12 @@ import { KINDS } from './kinds.ts';
 import { caseText, faultOf } from './verdict.ts';
 
 const LOG_LINES = 30;
+/** Stream time followed one record with a wrong clock, because a quiet time came after it. */
+const WRONG_BEFORE_QUIET = 2_009;
 /** The updates of a count by a new key had the times of their arrival order. */
-const FAILED_ONCE = [166, 787];
+const FAILED_ONCE = [166, 787, WRONG_BEFORE_QUIET];
 /** A quiet topic did not take the time of the other one, and an update of the same ms as a record was no dead letter. */
-const FAILED_IN_DRIVER = [1_589, 8_981];
+const FAILED_IN_DRIVER = [1_589, 8_981, WRONG_BEFORE_QUIET];
 /** One record is under a minute ahead; a stream lags behind a computed table; a table lags before an aggregate. */
 const RARE = [194, 1_666, 4_394];
 
