@@ -90,6 +90,12 @@ export class GroupWorld {
     return this.asAdmin((client) => client.admin().deleteTopics([name]));
   }
 
+  /** Deletes the topics that tests have created. Each event inspects all replicas, so they would slow later tests. */
+  async deleteOtherTopics(): Promise<void> {
+    const names = await this.asAdmin((client) => client.admin().listTopics());
+    for (const name of names) if (name !== TOPIC && !name.startsWith('__')) await this.deleteTopic(name);
+  }
+
   /** Writes one record to the partition. */
   async write(topic: string, value: string, partition = 0): Promise<void> {
     await this.asAdmin((client) => client.producer({ value: string() }).send(topic, { value, partition }));

@@ -75,7 +75,7 @@ export function inspectPartition(partition: Partition, subscriptionCount: number
     log,
     flushedEnd: log.flushedEnd,
     endOffset: log.endOffset,
-    epochs: log.epochs.entries,
+    epochs: log.epochEntries,
     durability: partition.config.durability,
     waitingAcks: partition.acks.size,
     subscriptionCount,

@@ -263,6 +263,8 @@ export interface LogStatus {
 
   /** The leader epochs of the log. Replicas compare them to find where their logs diverge. */
   readonly epochs: LogEpochs;
+  /** The same as `epochs.entries`, but without allocating the `epochs` object. */
+  readonly epochEntries: readonly EpochEntry[];
 
   /** The size of all batches, including those that are not in segments yet. */
   readonly sizeBytes: number;

@@ -23,10 +23,11 @@ const starts: string[] = [];
 const ends: string[] = [];
 
 beforeAll(() => world.open(1));
-afterEach(() => {
+afterEach(async () => {
   for (const machine of machines.splice(0)) machine.kill();
   starts.length = 0;
   ends.length = 0;
+  await world.deleteOtherTopics();
 });
 
 type Handler = (job: RunningJob<Uint8Array, string>, ports: Ports) => unknown;

@@ -1,6 +1,6 @@
 import type { Ports } from '@moldau/base';
 import { bootstrapBrokers, bootstrapKafka, clientMachine, GroupWorld, sleep } from '@moldau/sim';
-import { beforeAll, expect, test } from 'vitest';
+import { afterEach, beforeAll, expect, test } from 'vitest';
 import { Client, type Job, string, type Worker, type WorkerOptions } from '../../../src/index.ts';
 
 // Workers of one group, in a cluster of three brokers.
@@ -12,6 +12,7 @@ const BOOTSTRAPS = { gRPC: bootstrapBrokers(), Kafka: bootstrapKafka().map((addr
 const PROTOCOLS = ['gRPC', 'Kafka'] as const;
 
 beforeAll(() => world.open(1));
+afterEach(() => world.deleteOtherTopics());
 
 /** Creates a topic, and a group with the same name that also gets the jobs from before its first worker. */
 async function newJobs(topic: string, configs: Readonly<Record<string, string>> = {}): Promise<void> {

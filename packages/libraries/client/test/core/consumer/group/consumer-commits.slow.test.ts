@@ -10,7 +10,7 @@ import {
   sleep,
 } from '@moldau/sim';
 import { sampled } from '@moldau/sim-host/test-tier';
-import { beforeAll, describe, expect, test, vi } from 'vitest';
+import { afterEach, beforeAll, describe, expect, test, vi } from 'vitest';
 import {
   Client,
   type Consumer,
@@ -34,6 +34,7 @@ const world = new GroupWorld(61);
 let sceneCount = 0;
 
 beforeAll(() => world.open(1));
+afterEach(() => world.deleteOtherTopics());
 
 /** A host whose programs copy the topic `NAME-in` to `NAME-out`, in the group `NAME`. */
 class Scene {
