@@ -19,6 +19,8 @@ const SMOKE = ['command-line/command-line', 'cluster/killed-cluster'].map((name)
 /** Tests of real processes that check a rate or a short deadline. */
 const TIMED = [
   'packages/foundation/host/test/grpc/rpc',
+  // On a busy machine most of its batches take long enough to meet a heartbeat, which then counts as their work.
+  'packages/verification/bench/test/work',
   // It expects a cluster without problems, and on a busy machine brokers rightly report that they are overloaded.
   'packages/services/gateway/test/admin/admin-routes',
   // Beside the nodes of other tests, its containers do not start a cluster in time.
