@@ -53,6 +53,14 @@ test('built package: the shared code of connectors loads no driver, which needs 
   expect(loadedBy('./connectors-shared.js').filter((name) => /postgres|mysql|^pg$/.test(name))).toEqual([]);
 });
 
+test.for(['./main.js', './topic.js'])(
+  'built package: %s does not import node:http, which would load undici',
+  (entry) => {
+    const files = loadedBy(entry).filter((name) => name.startsWith('./'));
+    expect(files.filter((file) => importsOf(file).includes('node:http'))).toEqual([]);
+  },
+);
+
 /** Returns the file with all files and packages that it imports at once. */
 function loadedBy(entry: string): string[] {
   const loaded = new Set([entry]);

@@ -1,4 +1,4 @@
-import { type IncomingMessage, type ServerResponse, STATUS_CODES } from 'node:http';
+import type { IncomingMessage, ServerResponse } from 'node:http';
 import type { Socket } from 'node:net';
 import { ANONYMOUS_PRINCIPAL, type Logger, type MetricsSource } from '@moldau/base';
 import {
@@ -9,7 +9,7 @@ import {
   TlsAcceptor,
   type TlsListenerOptions,
 } from '@moldau/host';
-import { HttpListener } from '@moldau/host/http';
+import { HttpListener, http } from '@moldau/host/http';
 import { ConfigError } from '@moldau/settings';
 import { type Address, formatAddress } from '../address.ts';
 import { type HealthFact, readiness } from './health.ts';
@@ -125,7 +125,7 @@ function respond(request: IncomingMessage, response: ServerResponse, { status, b
 function probe(request: IncomingMessage, subject: AdminSubject): Response {
   if (!/^\/(livez|readyz)(\?|$)/.test(request.url ?? '')) return FORBIDDEN;
   const { status } = route(request, subject);
-  return { status, body: `${STATUS_CODES[status]}\n` };
+  return { status, body: `${http.STATUS_CODES[status]}\n` };
 }
 
 function isRead({ method, url = '' }: IncomingMessage, path: string): boolean {

@@ -1,10 +1,11 @@
 import { once } from 'node:events';
-import { createServer, type RequestListener, type Server } from 'node:http';
+import type { RequestListener, Server } from 'node:http';
 import { createServer as createTlsServer, Server as TlsServer } from 'node:https';
 import type { Socket } from 'node:net';
 import { assert, ConnectionCount, type HostAndPort, parseAddress, peerHost } from '@moldau/base';
 import type { Arrival, TlsAcceptor } from '../tls/tls-acceptor.ts';
 import { trustAnchors } from '../tls/trust-anchors.ts';
+import { http } from './node-http.ts';
 
 const PORT_MAX = 65_535;
 /** How often Node looks for requests that are too slow. Its default of 30 s is longer than most limits. */
@@ -134,7 +135,7 @@ function nodeServer(limits: HttpLimits, tls: HttpListenerOptions['tls']): Server
     connectionsCheckingInterval: CHECK_INTERVAL_MS,
   };
   if (tls === undefined || 'acceptor' in tls) {
-    const server = createServer(options);
+    const server = http.createServer(options);
     tls?.acceptor.guard(server, tls.onArrival);
     return server;
   }

@@ -1,4 +1,4 @@
-import http, { type ClientRequest, type IncomingHttpHeaders, type IncomingMessage } from 'node:http';
+import type { Agent, ClientRequest, IncomingHttpHeaders, IncomingMessage } from 'node:http';
 import https, { type RequestOptions } from 'node:https';
 import { connect } from 'node:net';
 import process from 'node:process';
@@ -8,6 +8,7 @@ import { boundedDelayMs, release, type TlsClientOptions } from '@moldau/base';
 import { downloadTurns } from '../bulk-turns.ts';
 import { lookup } from '../name-lookup.ts';
 import type { TlsDialer } from '../tls/tls-dialer.ts';
+import { http } from './node-http.ts';
 import { proxyFor, usesProxies } from './proxy-settings.ts';
 import {
   openTunnel,
@@ -112,7 +113,7 @@ async function send(url: URL, parts: RequestParts, signal: AbortSignal): Promise
   const hasProxies = usesProxies(process.env, process.execArgv);
   const proxy = hasProxies && !direct ? proxyFor(url, process.env) : undefined;
   // With proxies, Node's global agents would use them also for loopback. Without, a program may have set its own there.
-  const pool = (own: http.Agent): RequestOptions['agent'] => {
+  const pool = (own: Agent): RequestOptions['agent'] => {
     if (parts.newConnection) return false;
     return hasProxies ? own : undefined;
   };

@@ -1,10 +1,11 @@
 /** Connections through an HTTP proxy. A request with TLS takes a tunnel (RFC 9110, 9.3.6), so the proxy cannot read it. */
-import http, { type ClientRequest } from 'node:http';
+import type { ClientRequest, OutgoingHttpHeaders } from 'node:http';
 import https, { type RequestOptions } from 'node:https';
 import { isIP } from 'node:net';
 import { unescape as percentDecode } from 'node:querystring';
 import type { Duplex } from 'node:stream';
 import { lookup } from '../name-lookup.ts';
+import { http } from './node-http.ts';
 import { ProxyError } from './proxy-settings.ts';
 import { hostOfUrl, portOfUrl } from './url-address.ts';
 
@@ -41,7 +42,7 @@ export function openTunnel(proxy: URL, url: URL, signal: AbortSignal): Promise<D
 }
 
 /** Starts a request whose connection ends at the proxy, with the login in the proxy's URL. */
-export function requestToProxy(proxy: URL, options: RequestOptions, headers: http.OutgoingHttpHeaders): ClientRequest {
+export function requestToProxy(proxy: URL, options: RequestOptions, headers: OutgoingHttpHeaders): ClientRequest {
   const host = hostOfUrl(proxy);
   const login = `${percentDecode(proxy.username)}:${percentDecode(proxy.password)}`;
   return (proxy.protocol === 'https:' ? https : http).request({
