@@ -1,7 +1,7 @@
-/** Starts the programs of a run of tests: first the checks, and then Vitest with the simulator beside it. */
+/** Starts the programs of a run of tests, one after another: the checks, Vitest and the simulator. */
 import { type ChildProcess, spawn } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
-import { constants, getPriority, setPriority, tmpdir } from 'node:os';
+import { constants, tmpdir } from 'node:os';
 import path from 'node:path';
 import process from 'node:process';
 import { type CheckResult, root, runChecks } from '../check/check.ts';
@@ -18,20 +18,14 @@ export interface Steps {
   readonly simulations: readonly (readonly string[])[];
 }
 
-/**
- * The simulator runs in virtual time, so it can take the processor time that waiting tests leave. With a still lower
- * priority, a seed could reach its limit of real time.
- */
-const SIMULATOR_NICE = 6;
-
-/** After a stop signal the running parts are stopped and no other one starts. The result line is still printed. */
+/** After a stop signal the running part is stopped and no other one starts. The result line is still printed. */
 let stopped = false;
-const started: ChildProcess[] = [];
+let running: ChildProcess | undefined;
 for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) {
   process.on(signal, () => {
     stopped = true;
     // On Windows the console has told the child too, and `kill` would end it before it has cleaned up.
-    if (process.platform !== 'win32') for (const child of started) child.kill(signal);
+    if (process.platform !== 'win32') running?.kill(signal);
   });
 }
 
@@ -48,10 +42,9 @@ export async function runSteps({ hasChecks, tests, downloadsEarly, simulations }
   };
   if (hasChecks) await step('the checks', async () => countChecks(await runChecks()));
   const stopDownloads = !stopped && downloadsEarly ? startDownloads() : undefined;
-  const testing = tests && step('the tests', () => runTests(tests));
-  for (const args of simulations) await step(`the simulation ${args.join(' ')}`, () => runSeeds(args));
-  await testing;
+  if (tests !== undefined) await step('the tests', () => runTests(tests));
   stopDownloads?.();
+  for (const args of simulations) await step(`the simulation ${args.join(' ')}`, () => runSeeds(args));
   return tallies;
 }
 
@@ -82,8 +75,7 @@ function runSeeds(args: readonly string[]): Promise<Tally> {
   return new Promise((resolve, reject) => {
     const sim = path.join(root, 'packages/verification/sim/src/main.ts');
     const child = spawn(process.execPath, [sim, ...args], { cwd: root, stdio: ['ignore', 'pipe', 'inherit'] });
-    started.push(child);
-    if (child.pid !== undefined) setPriority(child.pid, Math.max(getPriority(), SIMULATOR_NICE));
+    running = child;
     let output = '';
     child.stdout.on('data', (chunk: Buffer) => {
       output += chunk.toString();
@@ -118,7 +110,7 @@ function runVitest(args: readonly string[]): Promise<number> {
       cwd: root,
       stdio: ['ignore', 'inherit', 'inherit'],
     });
-    started.push(child);
+    running = child;
     child.on('error', reject);
     child.on('exit', (code, signal) => resolve(code ?? 128 + (signal ? constants.signals[signal] : 0)));
   });
