@@ -13,6 +13,8 @@ type PartitionResult = TopicResult['partitions'][number];
 const READ_COMMITTED = 1;
 /** With this replica id, Kafka returns the end of the log as the latest offset. */
 const DEBUGGING_REPLICA_ID = -2;
+/** Clients of earlier versions do not know OFFSET_NOT_AVAILABLE, and would not try again (KIP-207). */
+const OFFSET_NOT_AVAILABLE_FROM_VERSION = 5;
 
 export function listOffsetsHandler(context: KafkaContext): KafkaHandler {
   return kafkaHandler(listOffsets, async ({ topics, isolationLevel, replicaId, timeoutMs }, call) => {
@@ -23,6 +25,7 @@ export function listOffsetsHandler(context: KafkaContext): KafkaHandler {
       isLogEnd: replicaId === DEBUGGING_REPLICA_ID,
       startedMs: ports.clock.nowMs(),
       timeoutMs,
+      apiVersion: call.apiVersion,
     };
     // One after the other, since each may read from disk.
     const answered = await inTurns(ports, topics, async ({ name, partitions }): Promise<TopicResult> => {
@@ -38,7 +41,7 @@ async function listOffset(
   access: Access,
   name: string,
   { partitionIndex, currentLeaderEpoch, timestamp }: Topic['partitions'][number],
-  search: OffsetSearch,
+  { apiVersion, ...search }: OffsetSearch & { readonly apiVersion: number },
 ): Promise<PartitionResult> {
   const rejected = (code: ErrorCode): PartitionResult => ({ partitionIndex, errorCode: errorNumber(code) });
   const topic = topicFor(requests, access, 'listOffsets', { name });
@@ -50,6 +53,7 @@ async function listOffset(
     return { partitionIndex, errorCode: 0, ...found };
   } catch (error) {
     if (!(error instanceof RequestError)) throw error;
-    return rejected(error.code);
+    const isUnknown = error.code === 'OFFSET_NOT_AVAILABLE' && apiVersion < OFFSET_NOT_AVAILABLE_FROM_VERSION;
+    return rejected(isUnknown ? 'LEADER_NOT_AVAILABLE' : error.code);
   }
 }

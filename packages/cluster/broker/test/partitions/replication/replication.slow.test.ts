@@ -1,10 +1,11 @@
 import { errorNumber } from '@moldau/base';
+import { listOffsets } from '@moldau/kafka-protocol';
 import { ApiService, ControllerService, LeaderMessage } from '@moldau/proto';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { BrokerWorld, batchOf } from '../../support/broker-world.ts';
 
 async function cluster(seed: string, configs: Readonly<Record<string, string>> = {}): Promise<[BrokerWorld, string]> {
-  const world = new BrokerWorld(seed);
+  const world = new BrokerWorld(seed, {}, {});
   await world.open(3);
   const topicId = world.controller.createTopic('t', [[1, 2, 3]], configs);
   await world.until(() => world.replica(1, topicId)?.serves === true);
@@ -346,7 +347,12 @@ test('ListOffsets: a new leader returns no end offset before it knows the high w
   world.controller.moveLeader(topicId, 0, 2);
   await world.until(() => world.replica(2, topicId)?.role === 'leader');
   const early = await world.listOffset(2, topicId, -1);
-  if (world.replica(2, topicId)?.highWatermark !== 2) expect(early.errorCode).toBe(errorNumber('OFFSET_NOT_AVAILABLE'));
+  expect(early.errorCode).toBe(errorNumber('OFFSET_NOT_AVAILABLE'));
+  const topics = [{ name: 't', partitions: [{ partitionIndex: 0, timestamp: -1 }] }];
+  const codeOf = async (version: number) =>
+    (await world.kafka(2).ask(listOffsets, version, { replicaId: -1, topics })).topics[0]?.partitions[0]?.errorCode;
+  expect(await codeOf(4)).toBe(errorNumber('LEADER_NOT_AVAILABLE'));
+  expect(await codeOf(5)).toBe(errorNumber('OFFSET_NOT_AVAILABLE'));
   world.network.healAll();
   await world.until(() => world.replica(2, topicId)?.highWatermark === 2);
   expect(await world.listOffset(2, topicId, -1)).toMatchObject({ errorCode: 0, offset: 2 });
