@@ -58,7 +58,7 @@ export function decide(view: View): Decision {
   const next = [
     delayed,
     ...ROLES.map((role) => correctCount(view, role, needed[role])),
-    replaceBroken(view),
+    ...ROLES.map((role) => replaceBroken(view, role)),
     cluster && undoCordons(cluster, view.notes.cordoned, goals.broker),
     cluster && addVoters(cluster, sets.controller, goals.controller),
     cluster && compareSites(cluster, sets.controller),

@@ -20,18 +20,40 @@ const READY_MS_MIN = 5000;
 const UNREADY_MS_MAX = 60_000;
 
 /** Replaces a pod that does not serve. The new template may be its repair, so it does not wait for its turn. */
-export function replaceBroken(view: View): Outcome | undefined {
-  for (const role of ROLES) {
-    const set = view.sets[role];
-    // With the old template a pod may recover, and with one that fails it cannot.
-    const isBad = set.pods.some((pod) => !pod.isOutdated && pod.state === 'failing' && !isWrittenOff(view, role, pod));
-    if (!set.isObserved || !set.isOnDelete || isBad) continue;
-    const pod = due(set).find(
-      (each) => each.state === 'pending' || each.state === 'failing' || isStuck(view, role, each),
-    );
-    if (pod) return working(`replacing ${pod.name}, which ${stateOf(pod)}`, { kind: 'replace', pod });
-  }
-  return undefined;
+export function replaceBroken(view: View, role: Role): Outcome | undefined {
+  const set = view.sets[role];
+  const pod = due(set).find(
+    (each) => each.state === 'pending' || each.state === 'failing' || isStuck(view, role, each),
+  );
+  if (!set.isObserved || !set.isOnDelete || pod === undefined) return undefined;
+  const broken = `${pod.name}, which ${stateOf(pod)}`;
+  const doubt = doubtAboutTemplate(view, role);
+  return doubt === undefined
+    ? working(`replacing ${broken}`, { kind: 'replace', pod })
+    : waiting(`${doubt}, so ${broken}, keeps its template: delete that pod if the new one is its repair`);
+}
+
+/**
+ * Names a pod that has been given up for the new template, and does not serve with it yet. Kubernetes may refuse that
+ * pod or find no machine for it, and its node may crash. A second one could then not return, but with its old template it may.
+ */
+function doubtAboutTemplate(view: View, role: Role): string | undefined {
+  const { cluster, sets } = view;
+  const hasLeaders = cluster?.topics.every(({ partitions }) => partitions.every(({ leaderId }) => leaderId >= 0));
+  // A node that runs cannot catch up without a quorum or a leader, which may be just what the broken pods must bring back.
+  const canCatchUp = role === 'broker' ? hasLeaders : cluster !== undefined;
+  const raisesDoubt = ({ state, isOutdated }: NodePod): boolean =>
+    state === 'terminating' ||
+    (!isOutdated && (state === 'pending' || state === 'failing' || (state === 'unready' && canCatchUp === true)));
+  const pod = sets[role].pods.find((each) => raisesDoubt(each) && !isWrittenOff(view, role, each));
+  return missingPods(sets[role]) ?? (pod && `${pod.name} ${stateOf(pod)}`);
+}
+
+/** Only the events of a StatefulSet tell that its pod was refused. */
+function missingPods({ name, pods, replicas }: NodeSet): string | undefined {
+  const count = pods.filter(({ ordinal }) => ordinal < replicas).length;
+  if (count >= replicas) return undefined;
+  return `${name} has ${count} of ${replicas} pods (kubectl describe statefulset ${name} says why)`;
 }
 
 /** Whether a node runs in vain while nobody can be asked. Its preStop hook still asks. */
@@ -42,9 +64,7 @@ function isStuck({ cluster, sets, nowMs }: View, role: Role, pod: NodePod): bool
   const mayHaveQuorum = controller.declared.replicas === 0 || controller.pods.some(({ state }) => state === 'ready');
   // Without a quorum a broker still serves its partitions, but not after a restart. So does one that refuses a new quorum.
   if (role === 'broker' && (pod.hasServed || !mayHaveQuorum)) return false;
-  const { pods, replicas } = sets[role];
-  const hasHadItsTime = (each: NodePod): boolean => each.isOutdated || each.state === 'ready' || isLong(each);
-  return pods.length >= replicas && pods.every((each) => each.state !== 'terminating' && hasHadItsTime(each));
+  return sets[role].pods.every((each) => each.isOutdated || each.state === 'ready' || isLong(each));
 }
 
 /** Replaces running pods one at a time, so that no broker is newer than a controller. Undefined: all is done. */
@@ -108,8 +128,8 @@ function isDown({ state }: NodePod): boolean {
 function rollRole(view: View, role: Role): Outcome | undefined {
   const { sets, cluster, nowMs } = view;
   const set = sets[role];
-  const count = set.pods.filter(({ ordinal }) => ordinal < set.replicas).length;
-  if (count < set.replicas) return waiting(`${set.name} has ${count} of ${set.replicas} pods`);
+  const missing = missingPods(set);
+  if (missing !== undefined) return waiting(missing);
   const isProven = (pod: NodePod): boolean => pod.state === 'ready' && nowMs - pod.sinceMs >= READY_MS_MIN;
   // The others say nothing about the template, and may-stop knows that they are down.
   const present = set.pods.filter((pod) => pod.state !== 'lost' && !isWrittenOff(view, role, pod));

@@ -79,6 +79,40 @@ test.each<Case>([
   ['brokers run on without a quorum', { ...SILENT, ...controllers('unready'), ...brokers('old unready') }, 'Waiting'],
 ])('operator rollout: %s', expectNext);
 
+const KEPT = 'so broker-1, which fails, keeps its template: delete that pod if the new one is its repair';
+const besideCrash = (pod: PodText) => brokers('old ready', 'old failing', pod);
+
+test.each<Case>([
+  ['stays beside a new one that crashes', besideCrash('failing'), `Waiting: broker-2 fails, ${KEPT}`],
+  ['stays beside one that fits no machine', besideCrash('pending'), `Waiting: broker-2 has not started, ${KEPT}`],
+  ['stays beside one that does not become ready', besideCrash('unready'), `Waiting: broker-2 is not ready, ${KEPT}`],
+  ['stays beside one that is about to get the template', besideCrash('old terminating'), KEPT],
+  [
+    'stays beside one that Kubernetes refuses to create',
+    { broker: { ...setOf('broker', ['old ready', 'old failing']), replicas: 3 } },
+    `broker has 2 of 3 pods (kubectl describe statefulset broker says why), ${KEPT}`,
+  ],
+  ['stays if only some new pods find room', brokers('pending', 'old failing', 'ready'), KEPT],
+  ['stays without a quorum too', { ...SILENT, ...controllers('old ready', 'old failing', 'pending') }, 'Waiting'],
+  ['goes once the new one is ready', besideCrash('ready'), 'replacing broker-1'],
+  ['goes beside a dead machine', besideCrash('old lost'), 'replacing broker-1'],
+  [
+    'goes if the new one needs its vote',
+    { ...SILENT, ...controllers('old failing', 'old failing', 'unready') },
+    'replacing controller-1',
+  ],
+  [
+    'goes if the new one needs its records',
+    { ...besideCrash('unready'), cluster: clusterOf({ leaderId: -1, isr: [] }) },
+    'replacing broker-1',
+  ],
+  [
+    'goes whatever the other role waits for',
+    { ...controllers('old ready', 'old failing', 'pending'), ...besideCrash('ready') },
+    'replacing broker-1',
+  ],
+])('operator rollout: an old pod that has crashed %s', expectNext);
+
 test('operator rollout: a ready pod stops only after may-stop, and while no other of its role is on its way', async () => {
   const pod = fc.constantFrom<PodText>(
     'ready',
