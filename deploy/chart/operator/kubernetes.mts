@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import type { IncomingMessage } from 'node:http';
 import { request } from 'node:https';
-import { json } from 'node:stream/consumers';
+import { text } from 'node:stream/consumers';
 import type { Kinds } from './resources.mts';
 
 const TIMEOUT_MS = 10_000;
@@ -18,6 +18,21 @@ const GROUPS: Readonly<Record<keyof Kinds, string>> = {
   poddisruptionbudgets: 'apis/policy/v1',
 };
 
+/** A call of the API server. Its body is JSON or empty. */
+export interface ApiRequest {
+  readonly method: 'GET' | 'POST' | 'PATCH' | 'DELETE';
+  readonly url: string;
+  readonly body: string;
+}
+
+export interface ApiResponse {
+  readonly status: number;
+  readonly body: string;
+  readonly retryAfter?: string | undefined;
+}
+
+type Send = (request: ApiRequest) => Promise<ApiResponse>;
+
 export class ApiError extends Error {
   /** 0 without a response. */
   readonly status: number;
@@ -31,6 +46,11 @@ export class ApiError extends Error {
   get isConflict(): boolean {
     return this.status === 409;
   }
+
+  /** Whether admission or validation has said no. A webhook that names no status gets 400. */
+  get isRefusal(): boolean {
+    return [400, 403, 422].includes(this.status);
+  }
 }
 
 /** Each call throws ApiError. */
@@ -40,8 +60,9 @@ export class Kubernetes {
   readonly namespace: string;
   readonly #origin: string;
   readonly #selector: string;
+  readonly #send: Send;
 
-  constructor(env: NodeJS.ProcessEnv) {
+  constructor(env: NodeJS.ProcessEnv, send: Send = sendAsPod) {
     const {
       KUBERNETES_SERVICE_HOST: host = '',
       KUBERNETES_SERVICE_PORT: port,
@@ -49,6 +70,7 @@ export class Kubernetes {
       NAMESPACE = '',
       RELEASE,
     } = env;
+    this.#send = send;
     this.name = NAME;
     this.namespace = NAMESPACE;
     this.#origin = `https://${host.includes(':') ? `[${host}]` : host}:${port}`;
@@ -70,22 +92,25 @@ export class Kubernetes {
     return (await this.#call<{ items: Kinds[Kind][] }>('GET', kind, `?labelSelector=${selector}`)).items;
   }
 
-  async create(kind: keyof Kinds, resource: object): Promise<void> {
-    await this.#call('POST', kind, `?fieldManager=${MANAGER}`, resource);
+  async create(kind: keyof Kinds, resource: object, isDryRun = false): Promise<void> {
+    await this.#call('POST', kind, queryOf(isDryRun), resource);
   }
 
   /** A patch with `metadata.resourceVersion` fails if the resource has changed since. */
   patch<Kind extends keyof Kinds>(kind: Kind, name: string, patch: object, isDryRun = false): Promise<Kinds[Kind]> {
-    return this.#call('PATCH', kind, `/${name}?fieldManager=${MANAGER}${isDryRun ? '&dryRun=All' : ''}`, patch);
+    return this.#call('PATCH', kind, `/${name}${queryOf(isDryRun)}`, patch);
   }
 
   /** Fails for a later resource with the same name. The pods of a StatefulSet stay. */
   async delete(
     kind: 'pods' | 'statefulsets',
     { name, uid }: { readonly name: string; readonly uid: string },
+    isDryRun = false,
   ): Promise<void> {
     const propagationPolicy = kind === 'statefulsets' ? 'Orphan' : 'Background';
-    await this.#call('DELETE', kind, `/${name}`, { preconditions: { uid }, propagationPolicy });
+    // The server ignores the query of a deletion that has a body.
+    const options = { preconditions: { uid }, propagationPolicy, ...(isDryRun && { dryRun: ['All'] }) };
+    await this.#call('DELETE', kind, `/${name}`, options);
   }
 
   /** Leaves the fields that the operator has set without an owner. Otherwise a server-side apply of them would fail. */
@@ -96,27 +121,35 @@ export class Kubernetes {
       await this.patch(kind, name, { metadata: { resourceVersion, managedFields } });
   }
 
-  async #call<Body>(method: string, kind: keyof Kinds, rest: string, body?: object): Promise<Body> {
-    const text = body ? JSON.stringify(body) : '';
-    const headers = {
-      // Node gives a DELETE no length, and the server would then miss its preconditions.
-      'content-length': Buffer.byteLength(text),
-      // The kubelet renews the token.
-      authorization: `Bearer ${readFileSync('/etc/moldau/api/token', 'utf8')}`,
-      'content-type': method === 'PATCH' ? 'application/merge-patch+json' : 'application/json',
-    };
+  async #call<Body>(method: ApiRequest['method'], kind: keyof Kinds, rest: string, body?: object): Promise<Body> {
+    const url = `${this.#origin}/${GROUPS[kind]}/namespaces/${this.namespace}/${kind}${rest}`;
     const silent = ({ message }: Error): never => {
       throw new ApiError(0, `the API server does not answer (${message}): check operator.apiEgress`);
     };
-    const url = `${this.#origin}/${GROUPS[kind]}/namespaces/${this.namespace}/${kind}${rest}`;
-    const trust = { ca: readFileSync('/etc/moldau/api/ca.crt'), allowPartialTrustChain: true };
-    const options = { method, headers, ...trust, signal: AbortSignal.timeout(TIMEOUT_MS) };
-    const response = await new Promise<IncomingMessage>((resolve, reject) => {
-      request(url, options, resolve).on('error', reject).end(text);
-    }).catch(silent);
-    const answer = (await json(response).catch(silent)) as Body & { message: string };
-    const { statusCode = 0 } = response;
-    if (statusCode >= 300) throw new ApiError(statusCode, answer.message);
+    const response = await this.#send({ method, url, body: body ? JSON.stringify(body) : '' }).catch(silent);
+    const answer = await Promise.try(() => JSON.parse(response.body)).catch(silent);
+    if (response.status >= 300) throw new ApiError(response.status, answer.message);
     return answer;
   }
+}
+
+function queryOf(isDryRun: boolean): string {
+  return `?fieldManager=${MANAGER}${isDryRun ? '&dryRun=All' : ''}`;
+}
+
+/** Sends with the token of the pod's service account. */
+async function sendAsPod({ method, url, body }: ApiRequest): Promise<ApiResponse> {
+  const headers = {
+    // Node gives a DELETE no length, and the server would then miss its preconditions.
+    'content-length': Buffer.byteLength(body),
+    // The kubelet renews the token.
+    authorization: `Bearer ${readFileSync('/etc/moldau/api/token', 'utf8')}`,
+    'content-type': method === 'PATCH' ? 'application/merge-patch+json' : 'application/json',
+  };
+  const trust = { ca: readFileSync('/etc/moldau/api/ca.crt'), allowPartialTrustChain: true };
+  const options = { method, headers, ...trust, signal: AbortSignal.timeout(TIMEOUT_MS) };
+  const response = await new Promise<IncomingMessage>((resolve, reject) => {
+    request(url, options, resolve).on('error', reject).end(body);
+  });
+  return { status: response.statusCode ?? 0, body: await text(response), retryAfter: response.headers['retry-after'] };
 }

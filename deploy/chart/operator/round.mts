@@ -54,18 +54,24 @@ async function advance(api: Kubernetes, cluster: Cluster, before: Status): Promi
   const exposed = view.cluster && broker.declared.outside ? ownBrokers(view.cluster, broker) : [];
   const decision = decide({ ...view, unreachable: await cluster.addresses.faults(exposed) });
   const { outcome, holds, spare, notes, answer } = decision;
-  for (const role of ROLES) await setBudget(api, role, decision);
+  // No step needs a budget, and the step may be the repair that ends the hold.
+  const failures = {
+    controller: await failureOfBudget(api, 'controller', decision),
+    broker: await failureOfBudget(api, 'broker', decision),
+  };
+  const failed = ROLES.flatMap((role) => failures[role] ?? []);
   // The hook needs the last known level, also in an outage.
   const level = view.cluster?.levels && { metadataVersion: String(view.cluster.levels.inForce) };
   const status = await store(api, before, { notes: JSON.stringify(notes), ...level });
-  const verdict = await act(api, cluster, outcome);
+  const verdict = withFailures(await act(api, cluster, outcome), failed);
   const { phase } = verdict;
   const message = verdict.message.slice(0, MESSAGE_LENGTH_MAX);
-  const held = ROLES.filter((role) => holds[role] !== undefined);
+  const held = ROLES.filter((role) => holds[role] !== undefined && failures[role] === undefined);
   const except = (role: Role): string => (spare[role] ? ` except ${spare[role].name}` : '');
   const evictions =
-    held.map((role) => `no ${role} may be evicted${except(role)}: ${holds[role]}`).join('; ') ||
-    'no budget is held, but a pod that is not ready counts against its limit';
+    [...held.map((role) => `no ${role} may be evicted${except(role)}: ${holds[role]}`), ...failed]
+      .join('; ')
+      .slice(0, MESSAGE_LENGTH_MAX) || 'no budget is held, but a pod that is not ready counts against its limit';
   const clusterError = seen.status === 'rejected' ? String(seen.reason).slice(0, MESSAGE_LENGTH_MAX) : '';
   // Of two operators, only the one that has stored a change announces it.
   await store(api, status, { phase, message, evictions, clusterError, answer: JSON.stringify(answer ?? null) });
@@ -103,6 +109,22 @@ async function look(
     wish: wish ? JSON.parse(wish) : undefined,
     notes: { ...NO_NOTES, ...JSON.parse(notes || '{}') },
   };
+}
+
+/** Sets a budget, or says why that has failed. */
+async function failureOfBudget(api: Kubernetes, role: Role, decision: Decision): Promise<string | undefined> {
+  try {
+    await setBudget(api, role, decision);
+    return undefined;
+  } catch (error) {
+    if (!(error instanceof ApiError) || error.isConflict) throw error;
+    return `setting the budget ${api.name}-${role} has failed: ${error.message}`;
+  }
+}
+
+function withFailures({ phase, message }: Verdict, failures: readonly string[]): Verdict {
+  if (phase === 'Settled' && failures.length > 0) return waiting(failures.join('; '));
+  return { phase, message: [message, ...failures].join('; ') };
 }
 
 /** The manifest of a budget has no limit, so no tool takes the operator's for a drift. */

@@ -92,7 +92,7 @@ spec:
 {{- $template = include "moldau.operatorPod" (list . "prepare" "prepare") | fromYaml }}
 {{- $_ := set $template.spec "restartPolicy" "Never" }}
 {{- $files := dict }}
-{{- range list "prepare" "preparation" "view" "resources" "kubernetes" }}
+{{- range list "prepare" "hook" "preparation" "view" "resources" "kubernetes" }}
   {{- $_ := set $files (print . ".mts") ($.Files.Get (printf "operator/%s.mts" .)) }}
 {{- end }}
 {{- include "moldau.embedFiles" (dict "template" $template "files" $files) }}
