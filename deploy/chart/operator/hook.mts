@@ -23,6 +23,8 @@ const PAUSE_MS = 1000;
 const WISH_MS = 240_000;
 /** Failed calls in a row. New rights take a moment, and a tool that gives up takes them away. */
 const FAILURES_MAX = 20;
+/** A single control plane is away for minutes when it is upgraded. For this long, an outage is no failure. */
+const OUTAGE_MS_MAX = 900_000;
 const EXIT_FAILED = 1;
 const EXIT_REFUSED = 2;
 const AFTER_ROLLBACK =
@@ -46,6 +48,8 @@ export class Hook {
   readonly #roles: HookOptions['roles'];
   readonly #statusName: string;
   readonly #startedMs = Date.now();
+  /** When an attempt last ran to its end. Before the first one, silence is more likely a closed network than an outage. */
+  #servedAtMs = Number.NEGATIVE_INFINITY;
   #said = '';
   #replaces: string | undefined;
 
@@ -81,9 +85,11 @@ export class Hook {
 
   /** Repeats an attempt until it has no objection, or returns the code with which the hook ends. The job's deadline is its limit. */
   async #until(attempt: Attempt): Promise<number | undefined> {
-    for (let failures = 0; ; await this.#options.pause(PAUSE_MS)) {
+    for (let failures = 0, pauseMs = PAUSE_MS; ; await this.#options.pause(pauseMs)) {
+      pauseMs = PAUSE_MS;
       try {
         const verdict = await attempt();
+        this.#servedAtMs = Date.now();
         if (verdict === undefined) return undefined;
         failures = 0;
         this.#say(`${verdict.phase}: ${verdict.message}`);
@@ -94,6 +100,8 @@ export class Hook {
       } catch (error) {
         if (!(error instanceof ApiError)) throw error;
         if (!error.isConflict) this.#say(error.message);
+        pauseMs = Math.max(PAUSE_MS, error.retryAfterMs);
+        if (error.isOutage && Date.now() - this.#servedAtMs < OUTAGE_MS_MAX) continue;
         if (++failures >= FAILURES_MAX) return EXIT_FAILED;
       }
     }

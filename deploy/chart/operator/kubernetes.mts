@@ -6,6 +6,9 @@ import { text } from 'node:stream/consumers';
 import type { Kinds } from './resources.mts';
 
 const TIMEOUT_MS = 10_000;
+const RETRY_AFTER_MS_MAX = 60_000;
+/** Of a response that is no JSON, such as a proxy's page. */
+const QUOTED_LENGTH_MAX = 200;
 /** The name under which Kubernetes records who has set a field. */
 const MANAGER = 'moldau-operator';
 const GROUPS: Readonly<Record<keyof Kinds, string>> = {
@@ -36,10 +39,18 @@ type Send = (request: ApiRequest) => Promise<ApiResponse>;
 export class ApiError extends Error {
   /** 0 without a response. */
   readonly status: number;
+  /** How long the server asks to be left alone. */
+  readonly retryAfterMs: number;
 
-  constructor(status: number, message: string) {
+  constructor(status: number, message: string, retryAfterMs = 0) {
     super(message);
     this.status = status;
+    this.retryAfterMs = retryAfterMs;
+  }
+
+  /** Whether the server is away or overloaded. */
+  get isOutage(): boolean {
+    return this.status === 0 || this.status === 429 || this.status >= 500;
   }
 
   /** Whether another writer was faster. */
@@ -127,10 +138,21 @@ export class Kubernetes {
       throw new ApiError(0, `the API server does not answer (${message}): check operator.apiEgress`);
     };
     const response = await this.#send({ method, url, body: body ? JSON.stringify(body) : '' }).catch(silent);
-    const answer = await Promise.try(() => JSON.parse(response.body)).catch(silent);
-    if (response.status >= 300) throw new ApiError(response.status, answer.message);
-    return answer;
+    return answerIn(response);
   }
+}
+
+/** An overloaded server answers with plain text, and so may a proxy before it. */
+function answerIn<Body>({ status, body, retryAfter }: ApiResponse): Body {
+  let message = `the API server answers ${status}: ${body.trim().slice(0, QUOTED_LENGTH_MAX)}`;
+  try {
+    const answer = JSON.parse(body);
+    if (status < 300) return answer;
+    message = answer?.message ?? message;
+  } catch (error) {
+    if (!(error instanceof SyntaxError)) throw error;
+  }
+  throw new ApiError(status, message, Math.min(Number(retryAfter) * 1000 || 0, RETRY_AFTER_MS_MAX));
 }
 
 function queryOf(isDryRun: boolean): string {

@@ -64,8 +64,10 @@ createServer(({ url }, response) => {
 }).listen(PORT);
 
 for (;;) {
+  let retryAfterMs = 0;
   const next = await runRound(api, cluster).catch((error: unknown): Report => {
     if (!(error instanceof ApiError)) throw error;
+    retryAfterMs = error.retryAfterMs;
     return { ...report, phase: 'Waiting', message: error.isConflict ? report.message : error.message };
   });
   roundAtMs = performance.now();
@@ -75,5 +77,5 @@ for (;;) {
     process.stdout.write(`${JSON.stringify({ level: 'info', time: new Date(), ...fields, event: 'status' })}\n`);
   }
   report = next;
-  await delay(PAUSE_MS + report.partitionCount * PAUSE_MS_PER_PARTITION);
+  await delay(Math.max(PAUSE_MS + report.partitionCount * PAUSE_MS_PER_PARTITION, retryAfterMs));
 }
