@@ -65,7 +65,9 @@ describe('settings', () => {
     ['admin.listener=192.0.2.1:0', 'can be reached from other machines, and the listener ADMIN has no TLS'],
     ['cluster.id=short', 'cluster.id must be 16 random bytes as 22 characters of URL-safe base64'],
   ])('an invalid value: --set %s', async (set, message) => {
-    expect(await rejected(nodes.start('wrong', settings, ['--set', set]))).toContain(`${message}`);
+    const command = nodes.start('wrong', settings, ['--set', set]);
+    await rejected(command);
+    expect(command.err).toContain(message);
   });
 
   test('all errors are reported together', async () => {

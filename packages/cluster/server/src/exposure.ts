@@ -1,11 +1,11 @@
 import { isLoopback } from '@moldau/base';
-import { ConfigError } from '@moldau/settings';
+import type { Faults } from '@moldau/settings';
 import { formatAddress } from './address.ts';
 import { allListeners, type Listeners } from './listeners.ts';
 import type { ListenerTls, TlsConfig } from './tls/tls-config.ts';
 
-/** @throws ConfigError if other machines can use a listener without TLS or without authentication */
-export function rejectExposure(listeners: Listeners, config: TlsConfig): void {
+/** Adds a fault for each listener that other machines can use without TLS or without authentication */
+export function checkExposure(listeners: Listeners, config: TlsConfig, faults: Faults): void {
   for (const listener of allListeners(listeners)) {
     if (isLoopback(listener.listen.host)) continue;
     const tls = config.listeners.find((each) => each.listener === listener);
@@ -13,7 +13,7 @@ export function rejectExposure(listeners: Listeners, config: TlsConfig): void {
     const isClosed = listener === listeners.admin || listener === listeners.roles.get('controller');
     const danger = dangerOf(tls, isClosed);
     if (danger === undefined) continue;
-    throw new ConfigError(
+    faults.add(
       `${formatAddress(listener.listen)} can be reached from other machines, and the listener ${listener.name} ${danger}. ` +
         'Lock it (moldau security init), listen on 127.0.0.1, or set insecure.listeners=true on a network where everyone may have full access',
     );

@@ -1,4 +1,4 @@
-import { ConfigError, LISTENER_PREFIX, listenerPrefix, type Settings } from '@moldau/settings';
+import { ConfigError, type Faults, LISTENER_PREFIX, listenerPrefix, type Settings } from '@moldau/settings';
 import { type Address, formatAddress, isWildcard, parseAddress } from './address.ts';
 
 /** Roles of a node. Each has one gRPC listener, for the other processes of Moldau. */
@@ -38,48 +38,50 @@ const USUAL_PROTOCOLS: ReadonlyMap<string, SecurityProtocol> = new Map([
   ...[...ROLES.keys(), 'KAFKA'].map((name) => [name, 'PLAINTEXT'] as const),
 ]);
 
-/** @throws ConfigError with the setting, if a listener is missing, has no role, or contradicts another setting */
-export function readListeners(settings: Settings, roles: ReadonlySet<Role>): Listeners {
-  const listen = namedAddresses(settings, 'listeners');
-  const advertised = namedAddresses(settings, 'advertised.listeners');
+/**
+ * Adds a fault for each listener that is missing, has no role, or contradicts another setting. It returns the listeners all the
+ * same, for further checks, unless they cannot be parsed.
+ */
+export function readListeners(settings: Settings, roles: ReadonlySet<Role>, faults: Faults): Listeners | undefined {
+  const listen = faults.of(() => namedAddresses(settings, 'listeners'));
+  const advertised = faults.of(() => namedAddresses(settings, 'advertised.listeners'));
+  const protocols = faults.of(() => protocolMap(settings));
+  const admin = faults.of(() => adminListener(settings));
+  if (!listen || !advertised || !protocols || !admin) return undefined;
   for (const name of advertised.keys()) {
-    if (!listen.has(name)) throw new ConfigError(`advertised.listeners has ${name}, but listeners does not`);
+    if (!listen.has(name)) faults.add(`advertised.listeners has ${name}, but listeners does not`);
   }
   for (const [name, role] of ROLES) {
-    if (roles.has(role) && !listen.has(name))
-      throw new ConfigError(`listeners has no ${name}://host:port: a ${role} needs it`);
+    if (roles.has(role) && !listen.has(name)) faults.add(`listeners has no ${name}://host:port: a ${role} needs it`);
   }
-  const protocols = protocolMap(settings);
   const ofRoles = new Map<Role, ListenerConfig>();
   const kafka: ListenerConfig[] = [];
   for (const [name, address] of listen) {
-    const protocol = protocols.get(name);
-    if (protocol === undefined) {
-      throw new ConfigError(
+    const role = ROLES.get(name) ?? 'broker';
+    if (!roles.has(role)) {
+      faults.add(`listeners has ${name}, but process.roles has no ${role}: add the role or remove the listener`);
+      continue;
+    }
+    if (!protocols.has(name)) {
+      faults.add(
         `listeners has ${name}, but listener.security.protocol.map has no protocol for it: add ${name}:PLAINTEXT there for Kafka clients`,
       );
     }
-    const role = ROLES.get(name) ?? 'broker';
-    if (!roles.has(role))
-      throw new ConfigError(
-        `listeners has ${name}, but process.roles has no ${role}: add the role or remove the listener`,
-      );
     const dialled = advertised.get(name);
     if (isWildcard((dialled ?? address).host)) {
-      throw new ConfigError(
+      faults.add(
         `advertised.listeners must have an address for ${name}: clients cannot connect to ${(dialled ?? address).host}`,
       );
     }
+    const protocol = protocols.get(name) ?? 'PLAINTEXT';
     const listener = { name, protocol, listen: address, advertised: dialled && formatAddress(dialled) };
     if (ROLES.has(name)) ofRoles.set(role, listener);
     else kafka.push(listener);
   }
-  const listeners = { roles: ofRoles, kafka, admin: adminListener(settings) };
-  if (hasTls(listeners.admin) && listen.has(ADMIN))
-    throw new ConfigError(
-      `listeners has ${ADMIN}, which is the name of an admin.listener with TLS: choose another name`,
-    );
-  checkPrefixes(settings, listeners);
+  const listeners = { roles: ofRoles, kafka, admin };
+  if (hasTls(admin) && listen.has(ADMIN))
+    faults.add(`listeners has ${ADMIN}, which is the name of an admin.listener with TLS: choose another name`);
+  checkPrefixes(settings, listeners, faults);
   return listeners;
 }
 
@@ -137,11 +139,11 @@ function adminListener(settings: Settings): ListenerConfig {
 }
 
 /** A misspelt prefix would leave a listener with weaker settings than the operator believes. */
-function checkPrefixes(settings: Settings, listeners: Listeners): void {
+function checkPrefixes(settings: Settings, listeners: Listeners, faults: Faults): void {
   const prefixes = allListeners(listeners).map(({ name }) => listenerPrefix(name));
   for (const setting of settings.prefixedNames) {
     const [name = ''] = setting.slice(LISTENER_PREFIX.length).toUpperCase().split('.');
     if (!prefixes.includes(listenerPrefix(name)) && !isOfOtherRole(name, listeners))
-      throw new ConfigError(`${setting} is for the listener ${name}, but listeners has none of that name`);
+      faults.add(`${setting} is for the listener ${name}, but listeners has none of that name`);
   }
 }

@@ -1,14 +1,17 @@
 import { randomBytes } from 'node:crypto';
 import path from 'node:path';
-import { type NodeId, uuidFromBytes, uuidToBytes } from '@moldau/base';
+import { assert, type NodeId, uuidFromBytes, uuidToBytes } from '@moldau/base';
 import { PLATFORM, type Platform } from '@moldau/host/platform';
-import { CLUSTER_DEFAULT_NAMES, ConfigError, GREATER_UNITS, type Settings } from '@moldau/settings';
-import { type Address, formatAddress, parseAddress } from './address.ts';
-import { rejectExposure } from './exposure.ts';
+import { CLUSTER_DEFAULT_NAMES, ConfigError, Faults, GREATER_UNITS, type Settings } from '@moldau/settings';
+import { formatAddress, parseAddress } from './address.ts';
+import { authorizerSettings } from './authorizer-settings.ts';
+import { checkExposure } from './exposure.ts';
 import { allListeners, type ListenerConfig, type Listeners, type Role, readListeners } from './listeners.ts';
+import { authenticationSettings, checkSasl } from './sasl-settings.ts';
 import { type StorageConfig, storageConfig } from './storage/storage-settings.ts';
-import { readTls, type TlsConfig } from './tls/tls-config.ts';
+import { principalsOf, readTls, type TlsConfig } from './tls/tls-config.ts';
 import { wantedShards } from './unit/shard-count.ts';
+import { registryOf } from './validation-settings.ts';
 
 /** One controller of `controller.quorum.voters`. */
 interface VoterAddress {
@@ -41,39 +44,46 @@ export interface NodeConfig {
   readonly settings: Settings;
 }
 
-/** @throws ConfigError with the setting, if one is missing or two contradict each other */
+/** @throws ConfigError with each setting that is missing or contradicts another. A check that needs a faulty one is left out. */
 export function nodeConfig(settings: Settings, platform: Platform = PLATFORM): NodeConfig {
-  for (const name of ['process.roles', 'node.id', 'controller.quorum.voters', 'metadata.log.dir']) {
-    if (!settings.given(name)) throw new ConfigError(`${name} is missing: every node needs it`);
-  }
-  const roles = new Set(settings.list('process.roles').filter((role) => role === 'broker' || role === 'controller'));
-  const nodeId = settings.integer('node.id');
-  const voters = parseVoters(settings.list('controller.quorum.voters'));
-  const listeners = readListeners(settings, roles);
-  const tls = readTls(settings, listeners);
-  if (!settings.flag('insecure.listeners')) rejectExposure(listeners, tls);
-  rejectSharedPorts(allListeners(listeners).map(({ listen }) => listen));
-  const clusterId = settings.text('cluster.id');
-  if (clusterId !== undefined) checkClusterId(clusterId);
-  checkRoles(settings, { roles, nodeId, voters });
-  checkSessionTimeouts(settings);
-  const own = voters.find((voter) => voter.nodeId === nodeId);
-  if (own !== undefined) checkOwnAddress(own, listeners.roles.get('controller'));
-  const logDirs = settings.list('log.dirs').map((directory) => directoryOf('log.dirs', directory, platform));
-  const nodeDir = directoryOf('metadata.log.dir', settings.text('metadata.log.dir') ?? '', platform);
-  const storage = roles.has('broker') ? storageConfig(settings) : undefined;
-  for (const directory of logDirs) {
-    if (storage?.directory !== undefined && isWithin(storage.directory, directory))
-      throw new ConfigError(`remote.log.storage.url must not be in log.dirs (${directory}): all brokers share it`);
-    if (!isWithin(nodeDir, directory)) continue;
-    throw new ConfigError(
-      `metadata.log.dir ${nodeDir} must not be in log.dirs (${directory}): that directory is only for records`,
-    );
-  }
+  const faults = new Faults();
+  const required = <T>(name: string, read: (name: string) => T): T | undefined =>
+    faults.of(() => {
+      if (!settings.given(name)) throw new ConfigError(`${name} is missing: every node needs it`);
+      return read(name);
+    });
+  const roles = required(
+    'process.roles',
+    (name) => new Set(settings.list(name).filter((role) => role === 'broker' || role === 'controller')),
+  );
+  const nodeId = required('node.id', (name) => settings.integer(name));
+  const voters = required('controller.quorum.voters', (name) => parseVoters(settings.list(name)));
+  const nodeDir = required('metadata.log.dir', (name) => directoryOf(name, settings.text(name) ?? '', platform));
+  const logDirs = faults.of(() => settings.list('log.dirs').map((each) => directoryOf('log.dirs', each, platform)));
+  const listeners = roles && readListeners(settings, roles, faults);
+  const tls = listeners && faults.of(() => readTls(settings, listeners));
+  const storage = roles?.has('broker') ? faults.of(() => storageConfig(settings)) : undefined;
+  const shards = faults.of(() => wantedShards(settings));
+  const initialConfigs = faults.of(() => initialClusterConfigs(settings));
+  const own = voters?.find((voter) => voter.nodeId === nodeId);
+  const checks = [
+    () => listeners && tls && !settings.flag('insecure.listeners') && checkExposure(listeners, tls, faults),
+    () => listeners && checkPorts(listeners, faults),
+    () => checkClusterId(settings.text('cluster.id')),
+    () => roles && checkRoles(settings, { roles, own }, faults),
+    () => checkSessionTimeouts(settings),
+    () => own && checkOwnAddress(own, listeners?.roles.get('controller')),
+    () => logDirs && checkLogDirs(logDirs, { nodeDir, bucketDir: storage?.directory }, faults),
+    ...(roles?.has('broker') ? brokerChecks(settings, listeners) : []),
+  ];
+  for (const check of checks) faults.of(check);
+  if (faults.count > 0) throw faults.error();
+  const hasParts = roles && voters && nodeDir && logDirs && listeners && tls && shards && initialConfigs;
+  assert(!!hasParts && nodeId !== undefined, 'only a fault leaves a part unread');
   return {
     nodeId,
     roles,
-    clusterId,
+    clusterId: settings.text('cluster.id'),
     voters,
     listeners,
     tls,
@@ -83,10 +93,22 @@ export function nodeConfig(settings: Settings, platform: Platform = PLATFORM): N
     rack: settings.text('broker.rack'),
     host: settings.text('broker.host'),
     unit: settings.given('broker.unit') === undefined ? undefined : settings.integer('broker.unit'),
-    shards: wantedShards(settings),
-    initialConfigs: initialClusterConfigs(settings),
+    shards,
+    initialConfigs,
     settings,
   };
+}
+
+/** Reads what a broker will read at its start, only to find the faults. */
+function brokerChecks(settings: Settings, listeners: Listeners | undefined): (() => unknown)[] {
+  return [
+    () => authenticationSettings(settings),
+    ...(listeners ? allListeners(listeners) : []).map((listener) => () => checkSasl(settings, listener)),
+    () => authorizerSettings(settings),
+    () => principalsOf(settings, 'users.export.principals'),
+    () => principalsOf(settings, 'users.import.principals'),
+    () => registryOf(settings),
+  ];
 }
 
 /**
@@ -132,7 +154,8 @@ function parseVoters(voters: readonly string[]): VoterAddress[] {
   return parsed;
 }
 
-function checkClusterId(clusterId: string): void {
+function checkClusterId(clusterId: string | undefined): void {
+  if (clusterId === undefined) return;
   // 22 characters encode 132 bits but an id has 128, so the last character has several spellings for the same id.
   if (/^[A-Za-z0-9_-]{22}$/.test(clusterId) && uuidFromBytes(uuidToBytes(clusterId)) === clusterId) return;
   throw new ConfigError(
@@ -150,11 +173,26 @@ function checkSessionTimeouts(settings: Settings): void {
 }
 
 /** A properties file turns `C:\data` into `C:data`, which Windows would create in the working directory. */
-function directoryOf(setting: 'log.dirs' | 'metadata.log.dir', text: string, platform: Platform): string {
+function directoryOf(setting: string, text: string, platform: Platform): string {
   if (!(platform.hasDriveLetters && /^[a-z]:(?![\\/])/i.test(text))) return path.resolve(text);
   throw new ConfigError(
     `${setting} has ${JSON.stringify(text)}, without a slash after the drive. A properties file drops single backslashes: write C:/data or C:\\\\data`,
   );
+}
+
+function checkLogDirs(
+  logDirs: readonly string[],
+  { nodeDir, bucketDir }: Readonly<Record<'nodeDir' | 'bucketDir', string | undefined>>,
+  faults: Faults,
+): void {
+  for (const directory of logDirs) {
+    if (bucketDir !== undefined && isWithin(bucketDir, directory))
+      faults.add(`remote.log.storage.url must not be in log.dirs (${directory}): all brokers share it`);
+    if (nodeDir !== undefined && isWithin(nodeDir, directory))
+      faults.add(
+        `metadata.log.dir ${nodeDir} must not be in log.dirs (${directory}): that directory is only for records`,
+      );
+  }
 }
 
 function isWithin(inner: string, outer: string): boolean {
@@ -162,10 +200,10 @@ function isWithin(inner: string, outer: string): boolean {
   return relative === '' || !(relative.startsWith('..') || path.isAbsolute(relative));
 }
 
-function rejectSharedPorts(addresses: readonly Address[]): void {
+function checkPorts(listeners: Listeners, faults: Faults): void {
   const seen = new Set<number>();
-  for (const { port } of addresses) {
-    if (port !== 0 && seen.has(port)) throw new ConfigError(`port ${port} is used by two listeners of this node`);
+  for (const { port } of allListeners(listeners).map(({ listen }) => listen)) {
+    if (port !== 0 && seen.has(port)) faults.add(`port ${port} is used by two listeners of this node`);
     seen.add(port);
   }
 }
@@ -184,15 +222,14 @@ function checkOwnAddress(own: VoterAddress, listener: ListenerConfig | undefined
 
 function checkRoles(
   settings: Settings,
-  { roles, nodeId, voters }: { roles: ReadonlySet<Role>; nodeId: NodeId; voters: readonly VoterAddress[] },
+  { roles, own }: { roles: ReadonlySet<Role>; own: VoterAddress | undefined },
+  faults: Faults,
 ): void {
   if (roles.has('broker') && settings.list('log.dirs').length === 0) {
-    throw new ConfigError('log.dirs is missing: a broker stores its records there');
+    faults.add('log.dirs is missing: a broker stores its records there');
   }
   if (!roles.has('broker') && settings.list('log.dirs').length > 0) {
-    throw new ConfigError(
-      'log.dirs is for brokers, and process.roles has no broker: a controller uses metadata.log.dir',
-    );
+    faults.add('log.dirs is for brokers, and process.roles has no broker: a controller uses metadata.log.dir');
   }
   for (const name of [
     'broker.host',
@@ -202,11 +239,11 @@ function checkRoles(
     'broker.shard.port.step',
   ]) {
     if (roles.has('broker') || settings.given(name) === undefined) continue;
-    throw new ConfigError(`${name} is for brokers, and process.roles has no broker: remove it`);
+    faults.add(`${name} is for brokers, and process.roles has no broker: remove it`);
   }
-  if (!roles.has('controller') && voters.some((voter) => voter.nodeId === nodeId)) {
-    throw new ConfigError(
-      `node.id ${nodeId} is a controller in controller.quorum.voters, but process.roles has no controller: give the broker another id`,
+  if (!roles.has('controller') && own !== undefined) {
+    faults.add(
+      `node.id ${own.nodeId} is a controller in controller.quorum.voters, but process.roles has no controller: give the broker another id`,
     );
   }
 }

@@ -1,7 +1,14 @@
 import { createReadStream } from 'node:fs';
 import path from 'node:path';
 import { InputError, readUpTo, utf8Text } from '@moldau/base';
-import { ConfigError, PROPERTIES_BYTES_MAX, readSettings, type SettingSources } from '@moldau/settings';
+import {
+  ConfigError,
+  Faults,
+  PROPERTIES_BYTES_MAX,
+  type ReadSettings,
+  readSettings,
+  type SettingSources,
+} from '@moldau/settings';
 import { type NodeConfig, nodeConfig } from './node-config.ts';
 
 /** Where the settings of a node come from. */
@@ -13,12 +20,12 @@ export interface ConfigSources {
   readonly env: Readonly<Record<string, string | undefined>>;
 }
 
-/** @throws ConfigError */
+/** @throws ConfigError with all faults of the settings */
 export async function readConfig({
   configFile,
   env,
   sets,
-}: ConfigSources): Promise<{ config: NodeConfig; warnings: string[]; doubts: string[] }> {
+}: ConfigSources): Promise<{ config: NodeConfig } & Omit<ReadSettings, 'settings'>> {
   let file: SettingSources['file'];
   if (configFile !== undefined) {
     try {
@@ -31,6 +38,10 @@ export async function readConfig({
       throw new ConfigError(`--config ${configFile} cannot be read: ${why}${hint}`, { cause: error });
     }
   }
-  const { settings, warnings, doubts } = readSettings({ ...(file && { file }), env, sets });
-  return { config: nodeConfig(settings), warnings, doubts };
+  const faults = new Faults();
+  const { settings, ...notes } = readSettings({ ...(file && { file }), env, sets }, faults);
+  const config = faults.of(() => nodeConfig(settings));
+  if (config !== undefined && faults.count === 0) return { config, ...notes };
+  if (notes.unread !== undefined) faults.add(notes.unread);
+  throw faults.error();
 }

@@ -73,10 +73,11 @@ const READY_POLL_MS = 500;
 /** Implements `runServer` of the package's index. */
 export function runServer(options: ServerOptions): Promise<number> {
   const { release } = options;
-  return runProcess(options, PLATFORM.stopSignals, async ({ config, warnings, doubts }, logging, stop) => {
+  return runProcess(options, PLATFORM.stopSignals, async ({ config, warnings, doubts, unread }, logging, stop) => {
     const { logger } = logging;
     for (const warning of warnings) logger.warn('setting given twice', { warning });
     for (const warning of doubts) logger.warn('setting is taken literally', { warning });
+    if (unread !== undefined) logger.warn('variables for Kafka have no effect', { warning: unread });
     await makePrivate(config.nodeDir);
     await endOrphanedShards(config, logger);
     const count = await unitSize(config, availableResources(), logger);

@@ -31,15 +31,20 @@ export function authenticationSettings(settings: Settings): AuthenticationSettin
   };
 }
 
+/** @throws ConfigError if nobody could log in at a listener with SASL */
+export function checkSasl(settings: Settings, listener: ListenerConfig): void {
+  const { name } = listener;
+  if (hasSasl(listener) && settings.ofListener(name).list('sasl.enabled.mechanisms').length === 0)
+    throw new ConfigError(`sasl.enabled.mechanisms is empty, so nobody could log in at the listener ${name}: name one`);
+  if (takesTokens(settings, listener)) verifierOptions(settings, name);
+}
+
 /** Returns how the clients of a listener log in; undefined if it has no SASL. @throws ConfigError */
 export function saslConfig(ofNode: Settings, listener: ListenerConfig, ports: SaslPorts): SaslConfig | undefined {
   if (!hasSasl(listener)) return undefined;
   const { name } = listener;
   const settings = ofNode.ofListener(name);
   const mechanisms = settings.list('sasl.enabled.mechanisms') as SaslConfig['mechanisms'];
-  if (mechanisms.length === 0) {
-    throw new ConfigError(`sasl.enabled.mechanisms is empty, so nobody could log in at the listener ${name}: name one`);
-  }
   const config = { mechanisms, sessionMsMax: settings.integer('connections.max.reauth.ms') };
   if (!takesTokens(ofNode, listener)) return config;
   const options = verifierOptions(ofNode, name);

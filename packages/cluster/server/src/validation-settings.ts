@@ -54,6 +54,14 @@ function unmetNeed(name: string, wanted: ValidatorSettings | undefined): string 
 }
 
 function validatorSettings(settings: Settings): ValidatorSettings | undefined {
+  const registry = registryOf(settings);
+  return (
+    registry && { ...registry, trust: trustOf(settings), timeoutMs: settings.integer('schema.validation.timeout.ms') }
+  );
+}
+
+/** Returns undefined without a registry. It opens no file. @throws ConfigError */
+export function registryOf(settings: Settings): Pick<ValidatorSettings, 'urls' | 'login'> | undefined {
   const urls = settings.list(REGISTRY_URL);
   if (urls.length === 0) return undefined;
   const login = loginOf(settings);
@@ -71,7 +79,7 @@ function validatorSettings(settings: Settings): ValidatorSettings | undefined {
       );
     }
   }
-  return { urls, login, trust: trustOf(settings), timeoutMs: settings.integer('schema.validation.timeout.ms') };
+  return { urls, login };
 }
 
 function loginOf(settings: Settings): RegistryLogin | undefined {

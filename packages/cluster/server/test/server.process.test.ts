@@ -451,7 +451,9 @@ test('a new broker that waits for its controllers says so, and ends by SIGTERM',
 test('unknown setting: exit code 1, and the message has the most similar name', async () => {
   const node = new ServerProcess({ 'node.idd': '1' });
   expect(await node.exited).toBe(1);
-  expect(node.output).toBe('moldau server: node.idd (--set) is not a setting of Moldau. Did you mean node.id?\n');
+  expect(node.output.split('\n')[0]).toBe(
+    'moldau server: node.idd (--set) is not a setting of Moldau. Did you mean node.id?',
+  );
 });
 
 /**

@@ -4,6 +4,7 @@ import { canonicalValue } from '../configs/config-value.ts';
 import { insteadOfKafkaConfig } from '../configs/kafka-configs.ts';
 import { withConfigDirectory } from './config-directory.ts';
 import { SETTING_DEFINITIONS } from './definitions.ts';
+import { Faults } from './faults.ts';
 import { prefixedDefinition } from './listener-prefix.ts';
 import { literalDoubt } from './literal-values.ts';
 import { parseProperties } from './properties.ts';
@@ -24,7 +25,19 @@ interface GivenSetting {
   readonly where: string;
 }
 
+export interface ReadSettings {
+  readonly settings: Settings;
+  /** The settings with different values in two sources (KIP-1137). A user may take the overridden value for the one in force. */
+  readonly warnings: string[];
+  /** The settings whose value may contain quotes or a comment by mistake. */
+  readonly doubts: string[];
+  /** Says which settings are given only as variables for Kafka, and so have no effect. */
+  readonly unread: string | undefined;
+}
+
 const ENV_PREFIX = 'MOLDAU_';
+/** Of the images of Kafka. The longer one is Bitnami's. */
+const KAFKA_PREFIX = /^KAFKA_(CFG_)?/;
 /** A file with more wrong names is no file of settings, and each costs a search for the nearest one. */
 const PROBLEMS_MAX = 50;
 
@@ -54,14 +67,13 @@ function environmentVariable(name: string): string {
 }
 
 /**
- * Merges the sources and checks each value by its definition. All errors are reported together. `warnings` has the
- * settings with different values in two sources (KIP-1137), because a user may take the overridden value for the one in
- * force. `doubts` has those whose value may contain quotes or a comment by mistake.
+ * Merges the sources and checks each value by its definition. All faults are reported together.
  *
+ * @param later takes the faults, for a caller that has more to check
  * @throws ConfigError for unknown names and invalid values
  */
-export function readSettings(sources: SettingSources): { settings: Settings; warnings: string[]; doubts: string[] } {
-  const problems: string[] = [];
+export function readSettings(sources: SettingSources, later?: Faults): ReadSettings {
+  const faults = later ?? new Faults();
   const warnings: string[] = [];
   const doubts: string[] = [];
   const given = new Map<string, GivenSetting>();
@@ -79,18 +91,20 @@ export function readSettings(sources: SettingSources): { settings: Settings; war
   for (const source of [fileEntries(sources), environmentEntries(sources), setEntries(sources)]) {
     const seen = new Map<string, string>();
     for (const { name: written, text, where } of source) {
-      if (problems.length >= PROBLEMS_MAX)
-        throw new ConfigError([...problems, `${where} and the rest are not checked`].join('\n'));
+      if (faults.count >= PROBLEMS_MAX) {
+        faults.add(`${where} and the rest are not checked`);
+        throw faults.error();
+      }
       const definition = BY_NAME.get(written) ?? prefixedDefinition(written);
       const name = definition?.name ?? written;
       const twice = seen.get(name);
-      if (definition === undefined) problems.push(unknownSetting(name, where));
-      else if (twice !== undefined) problems.push(`${name} is set twice: ${twice} and ${where}. Keep one of them`);
+      if (definition === undefined) faults.add(unknownSetting(name, where));
+      else if (twice !== undefined) faults.add(`${name} is set twice: ${twice} and ${where}. Keep one of them`);
       else give(definition, canonicalValue(definition, text), where);
       seen.set(name, where);
     }
   }
-  const values = new Map<string, SettingValue>();
+  const values = new Map<string, SettingValue | ConfigError>();
   for (const definition of definitions.values()) {
     const entry = given.get(definition.name);
     const text = entry?.text ?? definition.default;
@@ -101,15 +115,27 @@ export function readSettings(sources: SettingSources): { settings: Settings; war
       values.set(definition.name, parseSetting(definition, text, entry?.where ?? 'default'));
     } catch (error) {
       if (!(error instanceof ConfigError)) throw error;
-      problems.push(error.message);
+      values.set(definition.name, error);
+      faults.add(error.message);
     }
   }
-  if (problems.length > 0) throw new ConfigError(problems.join('\n'));
+  if (later === undefined && faults.count > 0) throw faults.error();
   return {
     settings: new Settings(values, new Map([...given].map(([name, { text }]) => [name, text]))),
     warnings,
     doubts,
+    unread: unreadVariables(sources, given),
   };
+}
+
+function unreadVariables({ env }: SettingSources, given: ReadonlyMap<string, GivenSetting>): string | undefined {
+  const renamings = Object.keys(env).flatMap((variable) => {
+    const own = variable.replace(KAFKA_PREFIX, ENV_PREFIX);
+    const name = BY_VARIABLE.get(own);
+    return own === variable || name === undefined || given.has(name) ? [] : `${variable} to ${own}`;
+  });
+  if (renamings.length === 0) return undefined;
+  return `the variables of a node begin with ${ENV_PREFIX}: rename ${renamings.join(', ')}`;
 }
 
 /**

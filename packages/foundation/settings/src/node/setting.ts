@@ -71,14 +71,21 @@ export function parseSetting(definition: SettingDefinition, text: string, where:
   }
 }
 
-/** Checked settings of one node by their names. A wrong name or type in a call is a bug. */
+/**
+ * Checked settings of one node by their names. A wrong name or type in a call is a bug. Reading an invalid setting throws its
+ * fault, which ends just the checks that depend on it.
+ */
 export class Settings {
-  readonly #values: ReadonlyMap<string, SettingValue>;
+  readonly #values: ReadonlyMap<string, SettingValue | ConfigError>;
   readonly #given: ReadonlyMap<string, string>;
   readonly #prefix: string;
 
   /** @param given texts that were set, as written */
-  constructor(values: ReadonlyMap<string, SettingValue>, given: ReadonlyMap<string, string>, prefix = '') {
+  constructor(
+    values: ReadonlyMap<string, SettingValue | ConfigError>,
+    given: ReadonlyMap<string, string>,
+    prefix = '',
+  ) {
     this.#values = values;
     this.#given = given;
     this.#prefix = prefix;
@@ -106,30 +113,36 @@ export class Settings {
 
   /** Returns the text that was set, after validation; undefined if the default applies. */
   given(name: string): string | undefined {
-    return this.#given.get(this.#key(name));
+    return this.#value(name) === undefined ? undefined : this.#given.get(this.#key(name));
   }
 
   integer(name: string): number {
-    const value = this.#values.get(this.#key(name));
+    const value = this.#value(name);
     assert(typeof value === 'number', 'the setting has a value, which is a number', { name });
     return value;
   }
 
   flag(name: string): boolean {
-    const value = this.#values.get(this.#key(name));
+    const value = this.#value(name);
     assert(typeof value === 'boolean', 'the setting is true or false', { name });
     return value;
   }
 
   text(name: string): string | undefined {
-    const value = this.#values.get(this.#key(name));
+    const value = this.#value(name);
     assert(value === undefined || typeof value === 'string', 'the setting is a text', { name });
     return value;
   }
 
   list(name: string): readonly string[] {
-    const value = this.#values.get(this.#key(name)) ?? [];
+    const value = this.#value(name) ?? [];
     assert(typeof value === 'object', 'the setting is a list', { name });
+    return value;
+  }
+
+  #value(name: string): SettingValue | undefined {
+    const value = this.#values.get(this.#key(name));
+    if (value instanceof ConfigError) throw value;
     return value;
   }
 
