@@ -455,11 +455,12 @@ export const EXPORTS: Readonly<Record<string, Readonly<Record<string, string>>>>
   controller: { '.': './src/index.ts', './parts': './src/parts.ts' },
   // The second one has only the gates, so that the threads of Connect load nothing else.
   metadata: { '.': './src/index.ts', './features': './src/features.ts' },
-  // The second one loads gRPC. The last three load nothing from npm.
+  // The second one loads gRPC. The last four load nothing from npm.
   host: {
     '.': './src/index.ts',
     './grpc': './src/grpc/index.ts',
     './http': './src/http/index.ts',
+    './limited-thread': './src/limited-thread.ts',
     './platform': './src/platform.ts',
     './stop-for-bug': './src/stop-for-bug.ts',
   },

@@ -1,8 +1,11 @@
 import dns from 'node:dns';
+import { once } from 'node:events';
 import { setImmediate } from 'node:timers/promises';
+import { getHeapStatistics, setFlagsFromString } from 'node:v8';
 import zlib from 'node:zlib';
 import { afterEach, expect, test, vi } from 'vitest';
 import { probeAddress } from '../src/grpc/probe.ts';
+import { limitedThread } from '../src/limited-thread.ts';
 import { lookUp } from '../src/name-lookup.ts';
 import { nodeCompression } from '../src/node-compression.ts';
 
@@ -63,4 +66,14 @@ test('thread bounds: a flood of compression waits outside the pool', async () =>
   expect(gzip).toHaveBeenCalledTimes(8);
   await all;
   expect(gzip).toHaveBeenCalledTimes(100);
+});
+
+test("thread bounds: the option for the process's heap does not lift the limit of a thread", async () => {
+  const ownBytes = getHeapStatistics().heap_size_limit;
+  setFlagsFromString('--max-old-space-size=3000');
+  const program = "require('node:worker_threads').parentPort.postMessage(require('node:v8').getHeapStatistics())";
+  const resourceLimits = { maxOldGenerationSizeMb: 64, maxYoungGenerationSizeMb: 8 };
+  const [statistics] = await once(limitedThread(program, { eval: true, resourceLimits }), 'message');
+  expect(statistics.heap_size_limit).toBeLessThan(100 * 2 ** 20);
+  expect(getHeapStatistics().heap_size_limit).toBe(ownBytes);
 });

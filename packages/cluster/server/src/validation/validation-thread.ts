@@ -1,6 +1,7 @@
 import path from 'node:path';
-import { Worker } from 'node:worker_threads';
+import type { Worker } from 'node:worker_threads';
 import { isError, Semaphore } from '@moldau/base';
+import { limitedThread } from '@moldau/host/limited-thread';
 import { SERVER_ENTRY_FILE } from '../entry-file.ts';
 import { NO_FIELD, PROGRESS, type Turn, type TurnResult } from './turn.ts';
 
@@ -83,7 +84,7 @@ export class ValidationThread {
     const progress = new Int32Array(new SharedArrayBuffer(2 * Int32Array.BYTES_PER_ELEMENT));
     progress[PROGRESS.field] = NO_FIELD;
     const { dir, base } = path.parse(SERVER_ENTRY_FILE);
-    const worker = new Worker(path.join(dir, 'validation-thread', base), {
+    const worker = limitedThread(path.join(dir, 'validation-thread', base), {
       workerData: progress,
       resourceLimits: { maxOldGenerationSizeMb: HEAP_MIB_MAX },
     });

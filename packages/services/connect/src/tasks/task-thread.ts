@@ -1,5 +1,5 @@
-import { Worker } from 'node:worker_threads';
 import { type Logger, type LogLevel, unreachable } from '@moldau/base';
+import { limitedThread } from '@moldau/host/limited-thread';
 import { TASK_ENTRY_FILE } from '../task-entry-file.ts';
 import { secretRedactor, traceOf } from '../worker/secrets.ts';
 import type { Counters, FromTask, TaskSpec, ThreadData, ToTask, WorkerRequests } from './messages.ts';
@@ -44,7 +44,7 @@ export function runInThread(spec: TaskSpec, host: ThreadHost): Promise<string | 
     maxOldGenerationSizeMb: limitMib + Math.max(2 * limitMib, HEAP_RESERVE_MIB),
     maxYoungGenerationSizeMb: YOUNG_HEAP_MIB,
   };
-  const thread = new Worker(TASK_ENTRY_FILE, { workerData, resourceLimits });
+  const thread = limitedThread(TASK_ENTRY_FILE, { workerData, resourceLimits });
   const send = (message: ToTask): void => thread.postMessage(message);
   const hide = secretRedactor(spec.secrets);
   const tooLarge = (what: string): string => `the task used more than ${limitMib} MiB of ${what}`;

@@ -4,8 +4,9 @@
  * records, so that no other thread needs the viewer's login. All scans of a server share one core for that.
  */
 
-import { Worker } from 'node:worker_threads';
+import type { Worker } from 'node:worker_threads';
 import { assert } from '@moldau/base';
+import { limitedThread } from '@moldau/host/limited-thread';
 import { stopForBug } from '@moldau/host/stop-for-bug';
 import { HttpError } from '@moldau/http';
 import type { SchemaFinder } from '../decode/schema-finder.ts';
@@ -39,7 +40,7 @@ export class FilterThread {
 
   constructor(recordMsMax: number) {
     this.#recordMsMax = recordMsMax;
-    this.#worker = new Worker(FILTER_ENTRY_FILE, {
+    this.#worker = limitedThread(FILTER_ENTRY_FILE, {
       workerData: this.#place,
       resourceLimits: { maxOldGenerationSizeMb: FILTER_HEAP_MB_MAX, maxYoungGenerationSizeMb: YOUNG_HEAP_MB_MAX },
     });

@@ -1,6 +1,7 @@
 import { once } from 'node:events';
-import { Worker } from 'node:worker_threads';
+import type { Worker } from 'node:worker_threads';
 import { boundedDelayMs, counter, type MetricSample, present, Semaphore } from '@moldau/base';
+import { limitedThread } from '@moldau/host/limited-thread';
 import type { SchemaForms, SchemaSource } from '@moldau/schemas';
 import { CHECKER_ENTRY_FILE } from '../checker-entry-file.ts';
 import { Rejection } from '../core/rejection.ts';
@@ -62,7 +63,7 @@ export class Checker {
   async #ask(task: Task, signal: AbortSignal): Promise<Outcome> {
     if (this.#thread === undefined) {
       const resourceLimits = { maxOldGenerationSizeMb: CHECK_MEMORY_MIB_MAX };
-      this.#thread = new Worker(CHECKER_ENTRY_FILE, { resourceLimits, execArgv: [] });
+      this.#thread = limitedThread(CHECKER_ENTRY_FILE, { resourceLimits, execArgv: [] });
       // An error during a task rejects `once`. One between a timeout and the end of the thread has no meaning.
       this.#thread.on('error', () => undefined);
       await once(this.#thread, 'message', { signal });
