@@ -146,6 +146,20 @@ describe.each(servers)('the safety of $name', ({ name, installed }) => {
       await task.delivers('t c 1');
     });
 
+  // So does `transaction_timeout`. The server sends each transaction within one of its own.
+  if (name === 'PostgreSQL 18')
+    test('a transaction arrives although that takes longer than transaction_timeout', async () => {
+      await server.sql(`CREATE ROLE hurried LOGIN REPLICATION PASSWORD '${PASSWORD}' IN ROLE reader;
+        ALTER ROLE hurried SET transaction_timeout = '2s'`);
+      await using task = await capture({ 'database.user': 'hurried', 'max.batch.size': '10' }).streaming();
+      await server.sql("INSERT INTO t SELECT generate_series(1, 600), repeat('x', 100000)");
+      await until('the server waits for the task', () =>
+        has("SELECT FROM pg_stat_activity WHERE wait_event = 'WalSenderWriteData'"),
+      );
+      await server.sql('SELECT pg_sleep(2)');
+      await task.delivers('t c 600');
+    });
+
   test('the outbox warns while its DELETE waits for a standby', async () => {
     await server.sql(EVENT);
     await setStandbys('absent');

@@ -16,7 +16,6 @@ import { emptyTables, Snapshot, type SnapshotOptions } from './snapshot.ts';
 import { endWhenBlocking, virtualTransactionOf } from './snapshot-locks.ts';
 import { applyFailover, firstProgress, type Session, storedProgress, WAITS_FOR_DATABASE } from './start.ts';
 import { TableWatch } from './table-watch.ts';
-import { withoutTimeouts } from './transaction.ts';
 
 /** Wait after a batch that is not full. Without it each small transaction would be a batch. */
 const LINGER_MS = 10;
@@ -181,7 +180,6 @@ class Run {
     };
     const database = keep(await PostgresDatabase.open(rules.server, {}));
     const exporter = keep(await openReplication(rules.server));
-    await exporter.query({ sql: withoutTimeouts('session') });
     const snapshot = await Snapshot.take(database, exporter, {
       ...options,
       publication: rules.publication.name,

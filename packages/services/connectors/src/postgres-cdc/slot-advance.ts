@@ -3,11 +3,11 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { RetriableError } from '@moldau/connect';
 import { type Database, inTransaction } from '../sql/database.ts';
-import { POSTGRES, PostgresDatabase } from '../sql/drivers/postgres.ts';
+import { POSTGRES, PostgresDatabase, withoutTimeouts } from '../sql/drivers/postgres.ts';
 import { formatLsn } from './position.ts';
 import { readSlot, slotLoss } from './slot.ts';
 import type { Session } from './start.ts';
-import { withoutTimeouts } from './transaction.ts';
+import { queryAlone } from './transaction.ts';
 
 /** The longest wait for a slot to change hands. It is PostgreSQL's default of `wal_sender_timeout`. */
 const HANDOVER_MS_MAX = 60_000;
@@ -83,8 +83,7 @@ async function discardChanges({ context, rules }: Session, limit: bigint): Promi
   context.signal.addEventListener('abort', close);
   try {
     context.signal.throwIfAborted();
-    await database.query({ sql: withoutTimeouts('session') });
-    await database.query({
+    await queryAlone(database, {
       sql: "SELECT count(*) FROM pg_logical_slot_get_binary_changes($1, $2, NULL, 'proto_version', '1', 'publication_names', $3)",
       parameters: [rules.slot, formatLsn(limit), POSTGRES.quote(rules.publication.name)],
     });

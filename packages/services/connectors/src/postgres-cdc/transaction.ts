@@ -3,14 +3,7 @@
 import { RetriableError } from '@moldau/connect';
 import pg from 'pg';
 import { type Database, inTransaction, type Rows, type Statement } from '../sql/database.ts';
-import { SET_TEXT_FORMS } from '../sql/drivers/postgres.ts';
-
-/** Returns SQL that lifts the timeouts of the application, which would end a snapshot. Old servers lack some of them. */
-export function withoutTimeouts(scope: 'transaction' | 'session'): string {
-  return `SELECT set_config(name, '0', ${scope === 'transaction'})
-    FROM unnest('{statement_timeout,lock_timeout,idle_in_transaction_session_timeout,transaction_timeout}'::text[]) name
-    WHERE current_setting(name, true) IS NOT NULL`;
-}
+import { SET_TEXT_FORMS, withoutTimeouts } from '../sql/drivers/postgres.ts';
 
 /** With `row_security` off, a policy that would hide rows is an error. */
 export const SET_LOCAL: string = `SET LOCAL row_security = off; SET LOCAL jit = off; ${SET_TEXT_FORMS}; ${withoutTimeouts('transaction')}`;

@@ -34,8 +34,11 @@ const TEXT_FORMS = [
 ];
 /** Each transaction that reads or writes values begins with this. Behind a pool a session belongs to other clients too. */
 export const SET_TEXT_FORMS: string = TEXT_FORMS.map((setting) => `SET LOCAL ${setting}`).join('; ');
-/** A connection for replication is never pooled, and its stream is outside of transactions. */
-const REPLICATION_SESSION = TEXT_FORMS.map((setting) => `SET ${setting}`).join('; ');
+/**
+ * A connection for replication is never pooled. The server sends each transaction within one of its own, which
+ * `transaction_timeout` would end at each attempt.
+ */
+const REPLICATION_SESSION = [...TEXT_FORMS.map((setting) => `SET ${setting}`), withoutTimeouts('session')].join('; ');
 
 /**
  * SQLSTATE: connection, rollback, resources, shutdown, a standby, a transaction that took too long, an object in use, a lock
@@ -238,6 +241,13 @@ export class PostgresDatabase implements Database {
     this.client.connection.end();
     this.client.connection.stream.destroy();
   }
+}
+
+/** Returns SQL that lifts the timeouts of the application, which would end a snapshot or the stream. Old servers lack some of them. */
+export function withoutTimeouts(scope: 'transaction' | 'session'): string {
+  return `SELECT set_config(name, '0', ${scope === 'transaction'})
+    FROM unnest('{statement_timeout,lock_timeout,idle_in_transaction_session_timeout,transaction_timeout}'::text[]) name
+    WHERE current_setting(name, true) IS NOT NULL`;
 }
 
 /** Returns the type of a column. A type without a schema of its own, such as an array, is text. */
