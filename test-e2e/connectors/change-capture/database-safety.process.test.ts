@@ -43,10 +43,11 @@ describe.each(servers)('the safety of $name', ({ name, installed }) => {
 
   const has = async (query: string): Promise<boolean> => (await server.sql(query)).length > 0;
   const capture = (config = {}) => new Capture(server, { ...ONLY_T, 'database.user': 'reader', ...config });
-  const outbox = () =>
+  const outbox = (config = {}) =>
     new SourceDriver(postgresOutboxSource, {
       ...{ 'database.hostname': '127.0.0.1', 'database.port': String(server.port), 'database.dbname': 'postgres' },
       ...{ 'database.user': USER, 'database.password': PASSWORD, 'heartbeat.interval.ms': '20' },
+      ...config,
     });
 
   async function setStandbys(names: string): Promise<void> {
@@ -159,6 +160,30 @@ describe.each(servers)('the safety of $name', ({ name, installed }) => {
       await server.sql('SELECT pg_sleep(2)');
       await task.delivers('t c 600');
     });
+
+  test('the outbox outlasts a time in which its password is refused', async () => {
+    const setPassword = (text: string) =>
+      server.sql('SET synchronous_commit = local', `ALTER ROLE relay PASSWORD '${text}'`);
+    await server.sql(`CREATE ROLE relay LOGIN SUPERUSER PASSWORD '${PASSWORD}'`, EVENT);
+    await using task = outbox({ 'database.user': 'relay' });
+    await task.read(1, READ_MS);
+    await untilSlotAdvances(task);
+    await setPassword('rotated');
+    // With a standby, the task logs in again whenever it advances its slot.
+    await setStandbys('*');
+    for (const _ of ['the running task', 'its next start']) {
+      await expect(task.readFor(READ_MS)).rejects.toMatchObject({
+        name: 'RetriableError',
+        message: expect.stringContaining('password authentication failed'),
+      });
+    }
+    await setStandbys('');
+    await setPassword(PASSWORD);
+    await untilReleased(server);
+    await server.sql(EVENT);
+    await task.read(1, READ_MS);
+    expect(task.records).toHaveLength(2);
+  });
 
   test('the outbox warns while its DELETE waits for a standby', async () => {
     await server.sql(EVENT);

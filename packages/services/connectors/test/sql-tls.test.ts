@@ -1,6 +1,7 @@
 import { configOf } from '@moldau/connect';
 import { expect, test } from 'vitest';
 import { DATABASE_FIELDS, serverOf } from '../src/postgres-cdc/database-fields.ts';
+import { logIn } from '../src/sql/login.ts';
 import { negotiateTls, type Server } from '../src/sql/server.ts';
 
 const SERVER: Server = {
@@ -44,4 +45,20 @@ test('sslmode: a server without TLS gets no login in clear text, and the error h
   };
   await expect(negotiateTls({ ...SERVER, sslMode: 'verify-full' }, open)).rejects.toThrow('set sslmode=disable');
   expect(tried).toEqual(['verify-full']);
+});
+
+test.each([
+  ['PostgreSQL', { code: '28P01' }],
+  ['MariaDB', { code: 'ER_ACCESS_DENIED_ERROR', sqlState: '28000' }],
+])('a login that %s refuses is tried again only if it has worked', async (host, fields) => {
+  const server = { ...SERVER, host };
+  const failure = (login: Server, cause: object = fields): Promise<string> =>
+    logIn(login, () => Promise.reject(new Error('no', { cause: Object.assign(new Error('no'), cause) }))).catch(
+      (error: Error) => error.name,
+    );
+  expect(await failure(server)).toBe('Error');
+  await logIn(server, () => Promise.resolve());
+  expect(await failure(server)).toBe('RetriableError');
+  expect(await failure({ ...server, password: 'mistyped' })).toBe('Error');
+  expect(await failure(server, { code: '3D000' })).toBe('Error');
 });

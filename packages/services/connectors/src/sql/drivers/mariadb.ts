@@ -14,7 +14,8 @@ import {
   takePage,
   withParameters,
 } from '../database.ts';
-import { CONNECT_TIMEOUT_MS, isNetworkError, negotiateTls, type Server } from '../server.ts';
+import { logIn } from '../login.ts';
+import { CONNECT_TIMEOUT_MS, isNetworkError, type Server } from '../server.ts';
 
 const NAME_LENGTH_MAX = 64;
 /**
@@ -179,7 +180,7 @@ export class MariaDatabase implements Database {
   }
 
   static async open(server: Server): Promise<MariaDatabase> {
-    return negotiateTls(server, async (settled) => {
+    return logIn(server, async (settled) => {
       const database = new MariaDatabase(settled);
       try {
         const { rows } = await database.query({ sql: 'SELECT @@max_allowed_packet' });

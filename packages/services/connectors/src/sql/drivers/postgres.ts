@@ -15,7 +15,8 @@ import {
   type Rows,
   type Statement,
 } from '../database.ts';
-import { CONNECT_TIMEOUT_MS, isNetworkError, negotiateTls, type Server } from '../server.ts';
+import { logIn } from '../login.ts';
+import { CONNECT_TIMEOUT_MS, isNetworkError, type Server } from '../server.ts';
 import { connectWithBinding } from './channel-binding.ts';
 import { COLUMNS, openTransactions, STATE, TABLES } from './postgres-catalog.ts';
 
@@ -157,7 +158,7 @@ export class PostgresDatabase implements Database {
 
   /** Opens a connection. A connection for replication takes no parameters. */
   static async open(server: Server, { isReplication = false }: { isReplication?: boolean }): Promise<PostgresDatabase> {
-    return negotiateTls(server, async (settled) => {
+    return logIn(server, async (settled) => {
       const database = new PostgresDatabase(settled, isReplication);
       try {
         await (server.channelBinding === 'require' ? connectWithBinding(database.client) : database.client.connect());
