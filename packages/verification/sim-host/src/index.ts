@@ -1,3 +1,4 @@
+export { countMapVisits } from './map-visits.ts';
 export type { Phase, RunEnd, RunOptions, ScheduleOptions } from './ports/scheduler.ts';
 export { Scheduler } from './ports/scheduler.ts';
 export { SimClock, WALL_ORIGIN_MS } from './ports/sim-clock.ts';

@@ -1,6 +1,6 @@
 /** The simulator waits longer, or accepts a loss, only in the cases that call for it. */
 import { NO_LEADER } from '@moldau/base';
-import { type ClusterImage, type ConfigResource, configResourceKey } from '@moldau/metadata';
+import { type ClusterImage, type ConfigResource, configResourceKey, EMPTY_IMAGE } from '@moldau/metadata';
 import { TierManifest } from '@moldau/proto';
 import { expect, test } from 'vitest';
 import { Ghost } from '../src/ghost/ghost.ts';
@@ -13,7 +13,7 @@ import { image, KEY, node, observation, partition } from './checkers/states.ts';
 
 function configured(bare: ClusterImage, resource: ConfigResource, values: Record<string, string>): ClusterImage {
   const entry = { ...resource, values: new Map(Object.entries(values)) };
-  return { ...bare, configs: new Map([[configResourceKey(resource), entry]]) };
+  return { ...bare, configs: EMPTY_IMAGE.configs.with([[configResourceKey(resource), entry]]) };
 }
 
 test.each([

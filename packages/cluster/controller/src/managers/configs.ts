@@ -28,6 +28,7 @@ import {
   type Outcome,
 } from '@moldau/proto';
 import { configDefinition, configProblem, keptValue } from '@moldau/settings';
+import { affectedTopics } from './affected-topics.ts';
 import { backupChanges } from './backup-switch.ts';
 import {
   attempt,
@@ -75,7 +76,7 @@ export function alterConfigs(
         ? changes
         : ((type === 'topic' ? changedKeyIndexProblem({ before: changed, after }, name) : undefined) ??
           durabilityProblem(changed, after, changes) ??
-          zonesProblem(changed, after, changes) ??
+          raisedZonesProblem({ before: changed, after }, changes) ??
           changedQueueProblem({ before: changed, after }, changes) ??
           (type === 'topic' && !isOfMirror
             ? listingProblem(changed, name, topicConfig(after, name).queueGroups)
@@ -219,22 +220,14 @@ function durabilityProblem(
   after: ClusterImage,
   changes: readonly ConfigChange[],
 ): RequestError | undefined {
-  if (!changes.some(({ name }) => name === 'durability')) return undefined;
-  const topics = [...before.topics.values()].map(({ name }) => name);
+  const ofDurability = changes.filter(({ name }) => name === 'durability');
+  const topics = affectedTopics(before, ofDurability).map(({ name }) => name);
   const harmed = topics.find(
     (name) => topicDurability(before, name) === 'replicated' && topicDurability(after, name) === 'flushed',
   );
   if (harmed === undefined) return undefined;
   const message = `Topic ${harmed} has durability=replicated, so acknowledged records may not be on disk yet: it cannot become flushed. Create another topic and copy the records. To change the default of the cluster, first set durability=replicated on the topic itself.`;
   return new RequestError('INVALID_CONFIG', message);
-}
-
-function zonesProblem(
-  before: ClusterImage,
-  after: ClusterImage,
-  changes: readonly ConfigChange[],
-): RequestError | undefined {
-  return changes.some(({ name }) => name === 'min.insync.zones') ? raisedZonesProblem(before, after) : undefined;
 }
 
 /** Returns the records that clear the ELRs. With a lower minimum, high watermarks advance without ELR members. */

@@ -1,9 +1,10 @@
 /** The configs that follow from the declarations of queues, and the rules that keep other requests from undoing them. */
 
-import { letterBytesMax, letterTopicsOf, RequestError } from '@moldau/base';
+import { getOrCreate, letterBytesMax, letterTopicsOf, RequestError } from '@moldau/base';
 import {
   type ClusterImage,
   type ConfigResource,
+  configResourceKey,
   declaredQueue,
   groupConfigValue,
   queueRecordsOf,
@@ -181,12 +182,30 @@ export function declaredElsewhere({ name, topic }: Readonly<Record<'name' | 'top
 }
 
 /** Returns the queues that depend on the configs of a resource, but not the copies of a mirror. */
-function queuesUsing(image: ClusterImage, { type, name }: ConfigResource): StoredQueue[] {
-  return [...image.queues.values()].flat().flatMap((record) => {
+function queuesUsing(image: ClusterImage, resource: ConfigResource): StoredQueue[] {
+  return (queuesByResource(image).get(configResourceKey(resource)) ?? []).filter(
+    ({ topic, record }) =>
+      topicConfig(image, topic).mirrorState !== 'mirroring' && declaredQueue(image, topic, record.name)?.isStored,
+  );
+}
+
+/** The index for each state of the declarations, since one request may name many resources. */
+const indexes = new WeakMap<ClusterImage['queues'], ReadonlyMap<string, readonly StoredQueue[]>>();
+
+/** Returns all declarations, by the {@link configResourceKey} of each resource that they name. */
+function queuesByResource(image: ClusterImage): ReadonlyMap<string, readonly StoredQueue[]> {
+  const known = indexes.get(image.queues);
+  if (known !== undefined) return known;
+  const index = new Map<string, StoredQueue[]>();
+  for (const record of [...image.queues.values()].flat()) {
     const topic = topicById(image, record.topicId)?.name ?? '';
-    const names = type === 'group' ? [record.name] : type === 'topic' ? [topic, ...letterTopicsOf(record)] : [];
-    if (type !== 'cluster' && !names.includes(name)) return [];
-    const isOwn = topicConfig(image, topic).mirrorState !== 'mirroring';
-    return isOwn && declaredQueue(image, topic, record.name)?.isStored ? { topic, record } : [];
-  });
+    const resources: ConfigResource[] = [
+      { type: 'cluster', name: '' },
+      { type: 'group', name: record.name },
+      ...Array.from(new Set([topic, ...letterTopicsOf(record)]), (name) => ({ type: 'topic', name }) as const),
+    ];
+    for (const resource of resources) getOrCreate(index, configResourceKey(resource), () => []).push({ topic, record });
+  }
+  indexes.set(image.queues, index);
+  return index;
 }

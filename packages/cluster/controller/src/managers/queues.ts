@@ -2,6 +2,7 @@
 import { listValue, RequestError } from '@moldau/base';
 import { type ClusterImage, isInternalTopic, topicConfig, topicConfigValue } from '@moldau/metadata';
 import type { ConfigChange } from '@moldau/proto';
+import { affectedTopics } from './affected-topics.ts';
 
 /** Maximum length of a group id, the same as in the group coordinator. */
 export const GROUP_ID_LENGTH_MAX = 4096;
@@ -31,10 +32,10 @@ export function changedQueueProblem(
   { before, after }: Readonly<Record<'before' | 'after', ClusterImage>>,
   changes: readonly ConfigChange[],
 ): RequestError | undefined {
-  const topics = changes.some(({ resourceType, name }) => resourceType === 'cluster' && name.endsWith('cleanup.policy'))
-    ? [...after.topics.values()].map(({ name }) => name)
-    : changes.flatMap(({ resourceType, resourceName }) => (resourceType === 'topic' ? resourceName : []));
-  for (const topic of new Set(topics)) {
+  const relevant = changes.filter(
+    ({ resourceType, name }) => resourceType === 'topic' || name.endsWith('cleanup.policy'),
+  );
+  for (const { name: topic } of affectedTopics(after, relevant)) {
     const { queueGroups, isTiered } = topicConfig(after, topic);
     if (queueGroups.length === 0) continue;
     const old = topicConfig(before, topic);

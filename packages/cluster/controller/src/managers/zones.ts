@@ -12,6 +12,8 @@ import {
   zoneShortage,
   zonesIn,
 } from '@moldau/metadata';
+import type { ConfigChange } from '@moldau/proto';
+import { affectedTopics } from './affected-topics.ts';
 
 /** @throws RequestError when a new partition would have its replicas in too few zones */
 export function checkPlacementZones(
@@ -31,8 +33,12 @@ export function checkPlacementZones(
 }
 
 /** Returns the rejection of a change of configs that raises the minimum of a topic above the zones of its replicas. */
-export function raisedZonesProblem(before: ClusterImage, after: ClusterImage): RequestError | undefined {
-  for (const { name, partitions } of after.topics.values()) {
+export function raisedZonesProblem(
+  { before, after }: Readonly<Record<'before' | 'after', ClusterImage>>,
+  changes: readonly ConfigChange[],
+): RequestError | undefined {
+  const ofZones = changes.filter(({ name }) => name === 'min.insync.zones');
+  for (const { name, partitions } of affectedTopics(after, ofZones)) {
     const minimum = inSyncMinimum(after, name);
     if (minimum.minInsyncZones <= topicMinInsyncZones(before, name)) continue;
     for (const partition of partitions) {

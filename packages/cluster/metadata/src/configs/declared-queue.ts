@@ -56,9 +56,7 @@ export function resolveQueues(image: ClusterImage, topic: string): DeclaredQueue
   });
 }
 
-/** Returns the topics that list a queue. Visits the configs of all topics, so use it for rare events only. */
+/** Returns the topics that list a queue. */
 export function topicsOfQueue(image: ClusterImage, queue: string): string[] {
-  return [...image.configs.values()]
-    .filter(({ type, values }) => type === 'topic' && listValue(values.get('queue.groups') ?? '').includes(queue))
-    .map(({ name }) => name);
+  return image.configs.topicsListing(queue);
 }

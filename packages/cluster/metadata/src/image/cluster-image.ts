@@ -9,7 +9,6 @@ import type {
   TopicId,
 } from '@moldau/base';
 import type {
-  ConfigResourceType,
   DeclaredListRecord,
   Demotion,
   MirrorRecord,
@@ -22,9 +21,12 @@ import { AclSet } from '../acls/acl-set.ts';
 import type { TeamsByUser } from '../acls/teams.ts';
 import { ShardedMap } from '../sharded-map.ts';
 import type { ClientQuotas } from './client-quotas.ts';
+import { type ConfigResource, ConfigSet } from './config-set.ts';
 import type { DelegationToken } from './delegation-tokens.ts';
 import type { PartitionState } from './partition-state.ts';
 import type { ScramCredential } from './scram-credentials.ts';
+
+export type { ConfigResource, ConfigsImage } from './config-set.ts';
 
 /**
  * A broker in its last registration. It is fenced from its registration until it is ready and has caught up with the
@@ -78,7 +80,7 @@ export interface ClusterImage {
   readonly topics: ShardedMap<TopicImage>;
   readonly topicIds: ShardedMap<TopicId>;
   /** Values that are set, by {@link configResourceKey}. Configs at their default are not included. */
-  readonly configs: ReadonlyMap<string, ConfigsImage>;
+  readonly configs: ConfigSet;
   /** By {@link mirrorKey}. */
   readonly mirrors: ReadonlyMap<string, MirrorRecord>;
   /** The stored declarations of each topic's queues, also of deleted ones. The one that changed last is last. */
@@ -97,16 +99,6 @@ export interface ClusterImage {
   readonly nextProducerId: ProducerId;
 }
 
-export interface ConfigResource {
-  readonly type: ConfigResourceType;
-  /** Topic name, broker id in decimal, or empty for the cluster. */
-  readonly name: string;
-}
-
-export interface ConfigsImage extends ConfigResource {
-  readonly values: ReadonlyMap<string, string>;
-}
-
 export const EMPTY_IMAGE: ClusterImage = {
   offset: 0,
   epoch: 0,
@@ -121,7 +113,7 @@ export const EMPTY_IMAGE: ClusterImage = {
   voterSeats: new Map(),
   topics: ShardedMap.empty<TopicImage>(),
   topicIds: ShardedMap.empty<TopicId>(),
-  configs: new Map(),
+  configs: ConfigSet.EMPTY,
   mirrors: new Map(),
   queues: new Map(),
   acls: AclSet.EMPTY,

@@ -46,11 +46,11 @@ import {
   type BrokerState,
   type ClusterImage,
   type ConfigResource,
-  type ConfigsImage,
   configResourceKey,
   mirrorKey,
   type TopicImage,
 } from './cluster-image.ts';
+import type { ConfigSet } from './config-set.ts';
 import type { DelegationToken } from './delegation-tokens.ts';
 import { MetadataError } from './metadata-error.ts';
 import type { PartitionState, ReplicaState } from './partition-state.ts';
@@ -542,14 +542,11 @@ export class ImageBuilder {
     return edit.values;
   }
 
-  #finishConfigs(): ReadonlyMap<string, ConfigsImage> {
+  #finishConfigs(): ConfigSet {
     if (this.#configsChanged.size === 0) return this.#base.configs;
-    const configs = new Map(this.#base.configs);
-    for (const [key, { resource, values }] of this.#configsChanged) {
-      if (values.size === 0) configs.delete(key);
-      else configs.set(key, { ...resource, values });
-    }
-    return configs;
+    return this.#base.configs.with(
+      Array.from(this.#configsChanged, ([key, { resource, values }]) => [key, { ...resource, values }] as const),
+    );
   }
 }
 

@@ -1,6 +1,6 @@
 /** Sets up the users of a cluster, and takes back what an administrator may rightly have done to other clients. */
 import { type Ports, present, type UnaryMethod, utf8Encode } from '@moldau/base';
-import { type ClusterImage, closingMirrors, isInternalTopic } from '@moldau/metadata';
+import { type ClusterImage, closingMirrors, EMPTY_IMAGE, isInternalTopic } from '@moldau/metadata';
 import { type Acl, AclFilter, ConfigChange, ControllerService, type MessageCodec, ScramUpsertion } from '@moldau/proto';
 import { BROKER_IDS, CONTROLLER_IDS, controllerAddress } from '../world/names.ts';
 import { NAME_PREFIX } from './boundaries.ts';
@@ -30,7 +30,7 @@ function aclsOf({ user }: Login, resourceName: string): Acl[] {
 export class Operator {
   readonly #cluster: RequestCluster;
   readonly #ports: Ports;
-  #configs: ClusterImage['configs'] = new Map();
+  #configs: ClusterImage['configs'] = EMPTY_IMAGE.configs;
 
   constructor(cluster: RequestCluster, ports: Ports) {
     this.#cluster = cluster;

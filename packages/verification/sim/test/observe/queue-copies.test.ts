@@ -1,5 +1,5 @@
 import { present } from '@moldau/base';
-import { configResourceKey } from '@moldau/metadata';
+import { configResourceKey, EMPTY_IMAGE } from '@moldau/metadata';
 import { TierEntry, TierManifest } from '@moldau/proto';
 import { expect, test } from 'vitest';
 import { offsetsInOrder } from '../../src/checkers/replication/offsets-in-order.ts';
@@ -23,7 +23,9 @@ const STORED = [0, 2, 3];
 function topicWith(configs: Readonly<Record<string, string>>, ghost = new Ghost()) {
   const resource = { type: 'topic', name: JOB_TOPIC, values: new Map(Object.entries(configs)) } as const;
   const bare = image(9, partition({ isr: [1] }), undefined, JOB_TOPIC);
-  const quorum = [node(11, { image: { ...bare, configs: new Map([[configResourceKey(resource), resource]]) } })];
+  const quorum = [
+    node(11, { image: { ...bare, configs: EMPTY_IMAGE.configs.with([[configResourceKey(resource), resource]]) } }),
+  ];
   const seen = observation({ ghost, quorum });
   topicGhosts(ghost, () => undefined)(seen);
   return { ghost, seen, known: present(ghost.partition(KEY), 'the partition') };
