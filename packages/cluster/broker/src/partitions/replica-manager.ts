@@ -246,10 +246,11 @@ export class ReplicaManager {
       if (topicByName(image, topic.name) === undefined) this.#counters.delete(topic.name);
     }
     for (const { after } of delta.partitions) this.#want(after);
-    for (const { type, name } of delta.configs.filter((each) => !isHistoryNote(each))) {
-      // A change of the default affects all topics without a value of their own.
-      for (const topic of type === 'topic' ? [name] : this.#topics()) this.#configChanged(image, topic);
-    }
+    const resources = delta.configs.filter((each) => !isHistoryNote(each));
+    // A change of the default affects all topics without a value of their own. One pass serves all such changes.
+    const named = resources.filter(({ type }) => type === 'topic').map(({ name }) => name);
+    const others = named.length < resources.length ? this.#topics() : [];
+    for (const topic of new Set([...named, ...others])) this.#configChanged(image, topic);
   }
 
   /** Applies a change of role that had to wait for a truncation. */

@@ -1,6 +1,7 @@
 import {
   type ErrorCode,
   errorCodeFromNumber,
+  getOrCreate,
   INT32_MAX,
   NO_ERROR,
   NO_LEADER,
@@ -116,12 +117,12 @@ export class ShareStateClient {
     const byBroker = new Map<NodeId, number[]>();
     for (const [index, { topicId, partition }] of states.entries()) {
       const coordinator = await this.#coordinatorOf({ groupId, topicId, partition });
-      byBroker.set(coordinator, [...(byBroker.get(coordinator) ?? []), index]);
+      getOrCreate(byBroker, coordinator, () => []).push(index);
     }
     const codes: number[] = states.map(() => NO_ERROR);
     await Promise.all(
       [...byBroker].map(async ([coordinator, indexes]) => {
-        const sent = states.filter((_, index) => indexes.includes(index));
+        const sent = indexes.flatMap((index) => states[index] ?? []);
         const method = ShareCoordinationService.resetShareStates;
         const { errorCodes } = await this.#call(coordinator, method, { groupId, states: sent });
         for (const [at, index] of indexes.entries()) codes[index] = errorCodes[at] ?? NO_ERROR;

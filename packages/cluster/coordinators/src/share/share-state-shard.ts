@@ -1,4 +1,4 @@
-import type { ErrorCode, LeaderEpoch, Offset } from '@moldau/base';
+import { type ErrorCode, getOrCreate, type LeaderEpoch, type Offset } from '@moldau/base';
 import type { ShareEpochStart, StoredRateWindow } from '@moldau/proto';
 import type { CoordinatorPorts } from '../runtime/coordinator-log.ts';
 import { Shard, type ShardPartition } from '../runtime/shard.ts';
@@ -41,6 +41,7 @@ interface StateEntry {
 export class ShareStateShard extends Shard<ShardRecord> {
   readonly #context: ShareStateContext;
   readonly #states = new Map<string, StateEntry>();
+  readonly #statesByGroup = new Map<string, Set<StateEntry>>();
   /** The highest part of an update that the log has for a state, also of earlier snapshots. A deletion needs each key. */
   readonly #lastParts = new Map<string, number>();
   readonly #rates = new RateWindows();
@@ -176,7 +177,7 @@ export class ShareStateShard extends Shard<ShardRecord> {
   }
 
   *list(groupId: string): Iterable<{ readonly key: SharePartitionKey; readonly value: ShareStateValue }> {
-    for (const { key, state } of this.#states.values()) if (key.groupId === groupId) yield { key, value: state.value };
+    for (const { key, state } of this.#statesByGroup.get(groupId) ?? []) yield { key, value: state.value };
   }
 
   /** The states of all groups. */
@@ -208,9 +209,7 @@ export class ShareStateShard extends Shard<ShardRecord> {
 
   protected dropState(): void {
     for (const respond of [...this.#unanswered]) respond('NOT_COORDINATOR');
-    this.#states.clear();
-    this.#lastParts.clear();
-    this.#rates.clear();
+    this.#clear();
   }
 
   #created({ topicId, partition }: SharePartitionKey, startOffset: Offset, leaderEpoch: LeaderEpoch): ShareStateValue {
@@ -267,18 +266,37 @@ export class ShareStateShard extends Shard<ShardRecord> {
     const entry = this.#states.get(name);
     if (value === null) this.#lastParts.delete(name);
     else if (part > (this.#lastParts.get(name) ?? 0)) this.#lastParts.set(name, part);
-    if (value === null) this.#states.delete(name);
+    if (value === null) this.#remove(name);
     else if (entry !== undefined) entry.state.apply({ kind, part, value });
     // An update without a snapshot remains of a deleted state.
-    else if (kind === 'snapshot') this.#states.set(name, { key, state: new ShareState(value), isOrphan: false });
+    else if (kind === 'snapshot') this.#add(name, { key, state: new ShareState(value), isOrphan: false });
+  }
+
+  #add(name: string, entry: StateEntry): void {
+    this.#states.set(name, entry);
+    getOrCreate(this.#statesByGroup, entry.key.groupId, () => new Set()).add(entry);
+  }
+
+  #remove(name: string): void {
+    const entry = this.#states.get(name);
+    if (entry === undefined) return;
+    this.#states.delete(name);
+    const ofGroup = this.#statesByGroup.get(entry.key.groupId);
+    ofGroup?.delete(entry);
+    if (ofGroup?.size === 0) this.#statesByGroup.delete(entry.key.groupId);
+  }
+
+  #clear(): void {
+    this.#states.clear();
+    this.#statesByGroup.clear();
+    this.#lastParts.clear();
+    this.#rates.clear();
   }
 
   protected loadFailed(err: Error): void {
     const fields = { partition: this.partition, err };
     this.#context.logger.error('states of share groups could not be loaded; retrying', fields);
-    this.#states.clear();
-    this.#lastParts.clear();
-    this.#rates.clear();
+    this.#clear();
   }
 
   protected loaded(): void {
