@@ -120,6 +120,7 @@ export class QuorumController implements MetadataReactions, WatchedCluster {
     this.context = {
       random: ports.random,
       partitionsMax: config.partitionsMax,
+      heapBytes: config.heapBytes,
       bestLogOf: (partition) => this.#elections?.bestOf(partition),
       unsteadyIds: () => this.#watch?.unsteadyIds() ?? [],
     };

@@ -22,6 +22,7 @@ import { declareLists } from './managers/declared-lists.ts';
 import { createDelegationToken, setDelegationTokenExpiry } from './managers/delegation-tokens.ts';
 import { withFailovers } from './managers/failovers.ts';
 import { describeFeatures, updateFeatures } from './managers/features.ts';
+import { withinBudget } from './managers/metadata-budget.ts';
 import { alterMirror } from './managers/mirrors.ts';
 import { allocateProducerIds } from './managers/producer-ids.ts';
 import { deleteQueue, storeQueue } from './managers/queue-declarations.ts';
@@ -57,6 +58,12 @@ export function controllerHandlers(
     unaryHandler(method, (request) =>
       controller.submit((image, context) => decide(image, request, context), causeOf?.(request)),
     );
+  /** For requests with which clients add metadata. What the cluster writes to stay in service is never refused. */
+  const budgeted = <Request, Response>(
+    method: UnaryMethod<Request, Response>,
+    decide: (image: ClusterImage, request: Request, context: DecisionContext) => Decision<Response>,
+  ): RpcHandler =>
+    decided(method, (image, request, context) => withinBudget(image, decide(image, request, context), context));
   const requested = (what: string): BatchCause => ({ text: `a client requested ${what}` });
 
   const service = ControllerService;
@@ -89,21 +96,25 @@ export function controllerHandlers(
     decided(service.createPartitions, guarded(createPartitions)),
     decided(
       service.alterConfigs,
-      (image, request, context) => withFailovers(image, alterConfigs(image, request, context), ports.clock.wallMs()),
+      (image, request, context) => {
+        const decision = withFailovers(image, alterConfigs(image, request, context), ports.clock.wallMs());
+        // The steps of a mirror's failover are changes of configs, and must not stop half-way.
+        return request.guard === undefined ? withinBudget(image, decision, context) : decision;
+      },
       () => requested('a change of configs'),
     ),
     decided(service.alterPartitionReassignments, alterPartitionReassignments, () => requested('other replicas')),
-    decided(service.storeQueue, storeQueue),
+    budgeted(service.storeQueue, storeQueue),
     decided(service.deleteQueue, deleteQueue),
-    decided(service.alterClientQuotas, guarded(alterClientQuotas)),
-    decided(service.alterScramCredentials, (image, request) => alterScramCredentials(image, request, ports.crypto)),
-    decided(
+    budgeted(service.alterClientQuotas, guarded(alterClientQuotas)),
+    budgeted(service.alterScramCredentials, (image, request) => alterScramCredentials(image, request, ports.crypto)),
+    budgeted(
       service.importUsers,
       guarded((image, request) => importUsers(image, request, ports.crypto)),
     ),
     decided(service.alterMirror, (image, request) => alterMirror(image, request, ports.clock.wallMs())),
-    decided(service.alterTeams, guarded(alterTeams)),
-    decided(service.declareLists, declareLists),
+    budgeted(service.alterTeams, guarded(alterTeams)),
+    budgeted(service.declareLists, declareLists),
     decided(service.prepareRepair, prepareRepair, ({ brokerId }) =>
       requested(`a repair of the replica on broker ${brokerId}`),
     ),
@@ -136,9 +147,9 @@ export function controllerHandlers(
     decided(service.continueRestore, (image, request) =>
       withConvertedPoint(image, request, continueRestore(image, request)),
     ),
-    decided(service.createAcls, guarded(createAcls)),
+    budgeted(service.createAcls, guarded(createAcls)),
     decided(service.deleteAcls, guarded(deleteAcls)),
-    decided(service.createDelegationToken, (image, request, { random }) =>
+    budgeted(service.createDelegationToken, (image, request, { random }) =>
       createDelegationToken(image, request, { random, wallMs: ports.clock.wallMs() }),
     ),
     decided(service.setDelegationTokenExpiry, (image, request) =>

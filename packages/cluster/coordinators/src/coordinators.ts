@@ -1,5 +1,5 @@
 import type { ErrorCode, Logger, NodeId, Ports, ProducerId, RpcHandler } from '@moldau/base';
-import type { ClusterDelta } from '@moldau/metadata';
+import { type ClusterDelta, HEAP_BYTES_DEFAULT } from '@moldau/metadata';
 import { GroupCoordinator, type GroupCoordinatorOptions } from './groups/group-coordinator.ts';
 import { GROUP_SETTINGS_DEFAULT, type GroupSettings } from './groups/group-settings.ts';
 import type { MetadataAccess, Replica } from './runtime/broker-access.ts';
@@ -23,6 +23,8 @@ const SHARE_STATE_GRACE_MS = 1000;
 export interface CoordinatorsConfig {
   /** Unique among all nodes of the cluster, brokers and controllers. */
   readonly nodeId: NodeId;
+  /** The limit of the process's heap, of which each kind of state may take a share. Default 1 GiB. */
+  readonly heapBytes?: number;
   /** Overrides of the defaults for the group coordinator. */
   readonly groups?: Partial<GroupSettings>;
   /** Overrides of the defaults for the transaction coordinator. */
@@ -58,7 +60,7 @@ export class Coordinators {
   readonly #added: HostedShards[] = [];
 
   constructor(ports: Ports, logger: Logger, config: CoordinatorsConfig, broker: BrokerServices) {
-    const { nodeId } = config;
+    const { nodeId, heapBytes = HEAP_BYTES_DEFAULT } = config;
     const { metadata } = broker;
     const ownPorts = { ...ports, logger };
     const channels = new BrokerChannels(
@@ -70,6 +72,7 @@ export class Coordinators {
     this.transactions = new TransactionCoordinator(ownPorts, {
       ...broker,
       channels,
+      heapBytes,
       settings: { ...TRANSACTION_SETTINGS_DEFAULT, ...config.transactions },
     });
     this.transactionPartitions =
@@ -77,7 +80,7 @@ export class Coordinators {
     this.shareSettings = { ...SHARE_SETTINGS_DEFAULT, ...config.share };
     const shareTopic = new InternalTopic(metadata, shareStateTopic(this.shareSettings));
     const shareTimeoutMs = this.shareSettings.writeTimeoutMs + SHARE_STATE_GRACE_MS;
-    this.shareStates = new ShareStateCoordinator(ownPorts, shareTopic, this.shareSettings);
+    this.shareStates = new ShareStateCoordinator(ownPorts, shareTopic, { settings: this.shareSettings, heapBytes });
     this.shareStateClient = new ShareStateClient(channels, shareTopic, this.shareStates, shareTimeoutMs);
     this.groupSettings = { ...GROUP_SETTINGS_DEFAULT, ...config.groups };
     this.groups = new GroupCoordinator(ownPorts, {
@@ -85,6 +88,7 @@ export class Coordinators {
       transactionPartitions: this.transactionPartitions,
       shareStates: { delete: (groupId) => this.#deleteQueue(broker, groupId) },
       settings: this.groupSettings,
+      heapBytes,
     });
     this.#shards = [this.groups.shards, this.transactions.shards, this.shareStates.shards];
   }

@@ -1,4 +1,5 @@
 import path from 'node:path';
+import { getHeapStatistics } from 'node:v8';
 import type { BrokerConfig, KafkaListenersConfig } from '@moldau/broker';
 import type { ControllerConfig } from '@moldau/controller';
 import { LOG_DIRECTORY_CONFIG_DEFAULT } from '@moldau/log';
@@ -32,6 +33,7 @@ export function controllerConfig(config: NodeConfig): ControllerConfig {
     ...(clusterId !== undefined && { clusterId }),
     initialVoters: config.voters,
     initialConfigs: config.initialConfigs,
+    heapBytes: getHeapStatistics().heap_size_limit,
     times: {
       sessionTimeoutMs: settings.integer('broker.session.timeout.ms'),
       stopReservationMs: settings.integer('stop.reservation.timeout.ms'),
@@ -78,6 +80,7 @@ export function brokerConfig(config: NodeConfig, ports: SaslPorts): BrokerConfig
       tlsListeners: new Set(config.tls.listeners.filter((each) => !each.isOptional).map((each) => each.listener.name)),
     },
     recordValidator: recordValidator(settings, ports),
+    heapBytes: getHeapStatistics().heap_size_limit,
     groups: groupSettings(settings),
     transactions: transactionSettings(settings),
     share: shareSettings(settings),

@@ -26,6 +26,8 @@ export interface DecisionContext {
   readonly random: Random;
   /** See `ControllerConfig.partitionsMax`. */
   readonly partitionsMax?: number | undefined;
+  /** See `ControllerConfig.heapBytes`. */
+  readonly heapBytes?: number | undefined;
   /** See `LogElections.bestOf`. */
   readonly bestLogOf?: (partition: PartitionState) => NodeId | undefined;
   /** See `BrokerWatch.unsteadyIds`. */

@@ -2,40 +2,40 @@
 import { counted, DAY_MS, SINK_OFFSET_PREFIX, STREAMS_OFFSET_PREFIX } from '@moldau/base';
 import type { ClusterImage } from '@moldau/metadata';
 import { topicOfResentGroup } from '@moldau/records';
-import { BUDGET_SHARE, longestIdle } from '../runtime/budget.ts';
+import { longestIdle } from '../runtime/budget.ts';
 import type { GroupContext } from './group-context.ts';
 import type { GroupOffsets } from './group-offsets.ts';
 import type { GroupShard } from './group-shard.ts';
 import type { OffsetEntry } from './records.ts';
 
-/** Heap that an offset takes beside its metadata. */
-const OFFSET_BYTES = 400;
-/** V8 stores a text in up to two bytes for each UTF-16 unit. */
-const CHARACTER_BYTES = 2;
 const CHANGELOG_SUFFIX = '-changelog';
 
 /** Deletes the longest idle groups while the broker has too many groups, or too many bytes of offsets. */
-export function evictGroups(shards: readonly GroupShard[], context: GroupContext, image: ClusterImage): void {
-  const { settings, counters, events, logger } = context;
+export function evictGroups(
+  shards: readonly Pick<GroupShard, 'size' | 'fault' | 'offsets' | 'idleMs' | 'evict'>[],
+  context: Pick<GroupContext, 'settings' | 'budgets' | 'counters' | 'events' | 'logger'>,
+  image: ClusterImage,
+): void {
+  const { settings, budgets, counters, events, logger } = context;
   const all = shards
     .filter(({ fault }) => fault === undefined)
     .flatMap((shard) =>
       [...shard.offsets].map(([groupId, offsets]) => {
-        return { shard, groupId, offsets, bytes: bytesOf(offsets), idleMs: shard.idleMs(groupId) };
+        return { shard, groupId, offsets, bytes: offsets.bytes, idleMs: shard.idleMs(groupId) };
       }),
     );
-  const groupsMax = Math.floor(settings.groupsMax * BUDGET_SHARE);
-  const excess = {
-    count: shards.reduce((sum, { size }) => sum + size, -groupsMax),
-    bytes: all.reduce((sum, { bytes }) => sum + bytes, -settings.offsetsRetentionBytes),
-  };
+  const count = shards.reduce((sum, { size }) => sum + size, 0);
+  const groupsMax = budgets.groups.keptCount({ count, countMax: settings.groupsMax });
+  const bytesMax = Math.min(settings.offsetsRetentionBytes, budgets.offsets.idleBytesMax);
+  const excess = { count: count - groupsMax, bytes: all.reduce((sum, { bytes }) => sum + bytes, -bytesMax) };
   if (excess.count <= 0 && excess.bytes <= 0) return;
   const applications = applicationIds(image);
   const candidates = all.filter(({ groupId, offsets }) => !applications.has(groupId) && !isKept(groupId, offsets));
-  const budget =
-    excess.bytes > 0
-      ? `offsets than offsets.retention.bytes=${settings.offsetsRetentionBytes}`
-      : `than ${counted(groupsMax, 'group')}`;
+  const limit =
+    bytesMax === settings.offsetsRetentionBytes
+      ? `offsets.retention.bytes=${bytesMax}`
+      : `${bytesMax} bytes of its heap hold`;
+  const budget = excess.bytes > 0 ? `offsets than ${limit}` : `than ${counted(groupsMax, 'group')}`;
   for (const { shard, groupId, offsets, idleMs } of longestIdle(candidates, excess)) {
     const { size } = offsets;
     shard.evict(groupId, () => {
@@ -47,12 +47,6 @@ export function evictGroups(shards: readonly GroupShard[], context: GroupContext
       });
     });
   }
-}
-
-function bytesOf(offsets: GroupOffsets): number {
-  let bytes = 0;
-  for (const { entry } of offsets.latest()) bytes += OFFSET_BYTES + CHARACTER_BYTES * entry.metadata.length;
-  return bytes;
 }
 
 /** Whether something else depends on the group's offsets: a state, a sink's copy, a mirror, or resent dead letters. */

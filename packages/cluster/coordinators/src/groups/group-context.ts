@@ -1,4 +1,5 @@
 import type { Happening } from '@moldau/metadata';
+import type { Budget } from '../runtime/budget.ts';
 import type { CoordinatorPorts } from '../runtime/coordinator-log.ts';
 import type { GroupCounters } from './group-counters.ts';
 import type { GroupSettings } from './group-settings.ts';
@@ -11,6 +12,7 @@ import type { TopicPatterns } from './modern/topic-patterns.ts';
 export interface GroupContext extends CoordinatorPorts {
   readonly settings: GroupSettings;
   readonly timesOf: (type: ModernGroupType, groupId: string) => MemberTimes;
+  readonly budgets: Readonly<Record<'offsets' | 'groups', Budget>>;
   readonly counters: GroupCounters;
   /** Records events on the timeline. */
   readonly events: {

@@ -10,6 +10,7 @@ import {
 } from '@moldau/metadata';
 import type { Coverage, OffsetToMirror } from '@moldau/proto';
 import type { MetadataAccess } from '../runtime/broker-access.ts';
+import { Budget } from '../runtime/budget.ts';
 import { ClosedTopics } from '../runtime/closed-topics.ts';
 import type { CoordinatorFault, CoordinatorPorts, TransactionProducer } from '../runtime/coordinator-log.ts';
 import { InternalTopic } from '../runtime/internal-topic.ts';
@@ -23,6 +24,7 @@ import { evictGroups } from './group-budget.ts';
 import type { GroupContext } from './group-context.ts';
 import { GroupCounters } from './group-counters.ts';
 import { groupSamples } from './group-metrics.ts';
+import { offsetGrowth } from './group-offsets.ts';
 import { type GroupProgress, groupProgress } from './group-progress.ts';
 import type { GroupSettings } from './group-settings.ts';
 import { type CommittedOffset, GroupShard } from './group-shard.ts';
@@ -139,6 +141,7 @@ interface OtherCoordinators {
 
 export interface GroupCoordinatorOptions extends OtherCoordinators, Pick<GroupContext, 'settings' | 'events'> {
   readonly metadata: MetadataAccess;
+  readonly heapBytes: number;
   /** Whether the broker checks ACLs. */
   readonly hasAuthorizer: boolean;
 }
@@ -160,7 +163,7 @@ export class GroupCoordinator {
   readonly #patterns: TopicPatterns;
 
   constructor(ports: CoordinatorPorts & Pick<Ports, 'random'>, options: GroupCoordinatorOptions) {
-    const { metadata, settings, events, hasAuthorizer } = options;
+    const { metadata, settings, events, heapBytes, hasAuthorizer } = options;
     const topic = new InternalTopic(metadata, offsetsTopic(settings));
     this.closedTopics = new ClosedTopics(ports.clock);
     this.#random = ports.random;
@@ -168,9 +171,12 @@ export class GroupCoordinator {
     this.#settings = settings;
     this.#topic = topic;
     this.#patterns = new TopicPatterns(() => topic.image, hasAuthorizer);
+    const budget = (kind: keyof GroupShard['bytes']): Budget =>
+      new Budget(ports, { kind, heapBytes, usedBytes: () => this.shards.sum(({ bytes }) => bytes[kind]) });
     this.#context = {
       ...ports,
       settings,
+      budgets: { offsets: budget('offsets'), groups: budget('groups') },
       timesOf: (type, groupId) => memberTimes(topic.image, settings, { type, groupId }),
       counters: this.#counters,
       events,
@@ -537,6 +543,7 @@ export class GroupCoordinator {
     const metadataBytesMax = Math.min(this.#settings.offsetMetadataBytesMax, STRING_BYTES_MAX);
     const accepted: CommittedOffset[] = [];
     let room = this.#settings.offsetsPerGroupMax - (shard.offsets.get(groupId)?.size ?? 0);
+    let addedBytes = 0;
     const outcomes = offsets.map((each): ErrorCode | undefined => {
       const topic = this.#topicOf(each);
       if (topic?.partitions[each.partition] === undefined) return unknownTopic(each, topic);
@@ -547,8 +554,11 @@ export class GroupCoordinator {
       )
         return 'COORDINATOR_LOAD_IN_PROGRESS';
       if (utf8LengthAtMost(each.metadata) > metadataBytesMax) return 'OFFSET_METADATA_TOO_LARGE';
-      const isNew = shard.offsets.get(groupId)?.has(topic.name, each.partition) !== true;
-      if (isNew && --room < 0) return 'INVALID_COMMIT_OFFSET_SIZE';
+      const oldBytes = shard.offsets.get(groupId)?.bytesAt(topic.name, each.partition) ?? 0;
+      if (oldBytes === 0 && --room < 0) return 'INVALID_COMMIT_OFFSET_SIZE';
+      const growth = offsetGrowth(oldBytes, each.metadata);
+      if (growth > 0 && !this.#context.budgets.offsets.admits(addedBytes + growth)) return 'INVALID_COMMIT_OFFSET_SIZE';
+      addedBytes += growth;
       const { offset, leaderEpoch, metadata, partition } = each;
       const entry = { offset, leaderEpoch, metadata, committedMs, expiresMs, topicId: topic.topicId };
       accepted.push({ topic: topic.name, partition, entry });

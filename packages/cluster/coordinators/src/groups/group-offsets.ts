@@ -1,5 +1,21 @@
 import type { Offset, ProducerId } from '@moldau/base';
+import { textBytes } from '@moldau/metadata';
 import type { OffsetEntry } from './records.ts';
+
+/** Heap that an offset takes beside its metadata. */
+const OFFSET_BYTES = 400;
+/** Metadata up to this length is no growth. It often has a number, and a consumer must not stop when that gains a digit. */
+const SHORT_METADATA_LENGTH_MAX = 128;
+
+/** Returns the bytes that a commit adds to a partition. @param oldBytes see {@link GroupOffsets.bytesAt} */
+export function offsetGrowth(oldBytes: number, metadata: string): number {
+  if (oldBytes > 0 && metadata.length <= SHORT_METADATA_LENGTH_MAX) return 0;
+  return Math.max(0, offsetBytes(metadata) - oldBytes);
+}
+
+function offsetBytes(metadata: string): number {
+  return OFFSET_BYTES + textBytes(metadata);
+}
 
 /** A partition by topic name, which is how offsets are stored. */
 export interface NamedPartition {
@@ -30,6 +46,8 @@ interface Place extends NamedPartition {
   appended: Appended | undefined;
   /** Offsets of open transactions by producer. Most places never have one. */
   pending: Map<ProducerId, Pending> | undefined;
+  /** What it adds to {@link GroupOffsets.bytes}. */
+  bytes: number;
 }
 
 /** The rule by which the offsets of a group expire, see {@link GroupOffsets.expired}. */
@@ -53,10 +71,21 @@ export class GroupOffsets {
   /** Places with an offset of the producer's open transaction. */
   readonly #transactions = new Map<ProducerId, Set<Place>>();
   #size = 0;
+  #bytes = 0;
 
   /** Number of partitions with a replicated, an appended or a pending offset. */
   get size(): number {
     return this.#size;
+  }
+
+  /** An estimate of the memory of all offsets. */
+  get bytes(): number {
+    return this.#bytes;
+  }
+
+  /** Returns the part of {@link bytes} that belongs to a partition: 0 if it has no offset. */
+  bytesAt(topic: string, partition: number): number {
+    return this.#topics.get(topic)?.get(partition)?.bytes ?? 0;
   }
 
   /** Whether any offset belongs to an open transaction. */
@@ -119,6 +148,7 @@ export class GroupOffsets {
     place.appended ??= { count: 0, last: null };
     place.appended.count++;
     place.appended.last = entry;
+    this.#changed(place);
   }
 
   /** Applies a record that is replicated or was read from the log. */
@@ -127,12 +157,14 @@ export class GroupOffsets {
     place.committed = entry ?? undefined;
     place.recordOffset = recordOffset;
     if (place.appended !== undefined && --place.appended.count === 0) place.appended = undefined;
-    this.#dropIfEmpty(place);
+    this.#changed(place);
   }
 
   /** Registers a record of a transaction that was appended. {@link applyPending} follows for each record, in order. */
   appendPending({ topic, partition }: NamedPartition, producerId: ProducerId): void {
-    this.#pending(this.#place(topic, partition), producerId).appended++;
+    const place = this.#place(topic, partition);
+    this.#pending(place, producerId).appended++;
+    this.#changed(place);
   }
 
   /** Applies a record of a transaction that is replicated or was read from the log. */
@@ -142,9 +174,11 @@ export class GroupOffsets {
     entry: OffsetEntry,
     recordOffset: Offset,
   ): void {
-    const pending = this.#pending(this.#place(topic, partition), producerId);
+    const place = this.#place(topic, partition);
+    const pending = this.#pending(place, producerId);
     pending.last = { entry, recordOffset };
     pending.appended = Math.max(0, pending.appended - 1);
+    this.#changed(place);
   }
 
   /**
@@ -160,13 +194,8 @@ export class GroupOffsets {
         place.committed = last.entry;
         place.recordOffset = last.recordOffset;
       }
-      if (pending.appended > 0) continue;
-      place.pending?.delete(producerId);
-      if (place.pending?.size === 0) place.pending = undefined;
-      const places = this.#transactions.get(producerId);
-      places?.delete(place);
-      if (places?.size === 0) this.#transactions.delete(producerId);
-      this.#dropIfEmpty(place);
+      if (pending.appended === 0) this.#dropPending(place, producerId);
+      this.#changed(place);
     }
     return this.#transactions.has(producerId);
   }
@@ -205,7 +234,15 @@ export class GroupOffsets {
     }
     let place = partitions.get(partition);
     if (place === undefined) {
-      place = { topic, partition, committed: undefined, recordOffset: -1, appended: undefined, pending: undefined };
+      place = {
+        topic,
+        partition,
+        committed: undefined,
+        recordOffset: -1,
+        appended: undefined,
+        pending: undefined,
+        bytes: 0,
+      };
       partitions.set(partition, place);
       this.#size++;
     }
@@ -224,8 +261,23 @@ export class GroupOffsets {
     return pending;
   }
 
-  #dropIfEmpty({ topic, partition, committed, appended, pending }: Place): void {
-    if (committed !== undefined || appended !== undefined || pending !== undefined) return;
+  #dropPending(place: Place, producerId: ProducerId): void {
+    place.pending?.delete(producerId);
+    if (place.pending?.size === 0) place.pending = undefined;
+    const places = this.#transactions.get(producerId);
+    places?.delete(place);
+    if (places?.size === 0) this.#transactions.delete(producerId);
+  }
+
+  /** Counts the place again, and drops it if it is empty. */
+  #changed(place: Place): void {
+    const { topic, partition, committed, appended, pending } = place;
+    // An appended offset replaces the committed one in a moment. Those of transactions may stay beside it for long.
+    let bytes = (committed ?? appended) === undefined ? 0 : offsetBytes((appended?.last ?? committed)?.metadata ?? '');
+    for (const { last } of pending?.values() ?? []) bytes += offsetBytes(last?.entry.metadata ?? '');
+    this.#bytes += bytes - place.bytes;
+    place.bytes = bytes;
+    if (bytes > 0) return;
     const partitions = this.#topics.get(topic);
     if (partitions?.delete(partition)) this.#size--;
     if (partitions?.size === 0) this.#topics.delete(topic);

@@ -1,7 +1,9 @@
 import { assert, type ErrorCode, type ProducerId } from '@moldau/base';
+import { heapBytesOf, textBytes } from '@moldau/metadata';
 import { topicOfResentGroup } from '@moldau/records';
 import { unnotedMsMax } from '../runtime/budget.ts';
 import type { CoordinatorWrite, JoinedProducer, RecordPlace } from '../runtime/coordinator-log.ts';
+import { Ledger } from '../runtime/ledger.ts';
 import { Shard, type ShardPartition } from '../runtime/shard.ts';
 import { Group, type MemberInGeneration } from './group.ts';
 import type { GroupContext } from './group-context.ts';
@@ -13,6 +15,7 @@ import {
   type JoinRequest,
   type JoinResponse,
   type LeavingMember,
+  type MemberIdentity,
   rejectedJoin,
   rejectedSync,
   type SyncRequest,
@@ -29,6 +32,8 @@ const DELETIONS_PER_BATCH = 1000;
  * restarting member could find a generation number that it had before.
  */
 const BLANK_MS_MAX = 3_600_000;
+/** Heap that a group takes beside its id, its members and its offsets. */
+const GROUP_BYTES = 2500;
 
 /** An offset that a client commits. */
 export interface CommittedOffset extends NamedPartition {
@@ -59,6 +64,7 @@ export class GroupShard extends Shard<GroupRecord> {
   readonly #transactions = new Map<ProducerId, Set<string>>();
   /** Groups that may have a deadline. */
   readonly #active = new Set<string>();
+  readonly #ledgers = { offsets: new Ledger(), groups: new Ledger(), snapshots: new Ledger() };
   readonly #openedMs: number;
   #nextTicket = 0;
 
@@ -73,7 +79,15 @@ export class GroupShard extends Shard<GroupRecord> {
     return this.groups.size + this.modern.groups.size;
   }
 
+  /** Estimates of the memory of the offsets, and of the groups with their members. */
+  get bytes(): Readonly<Record<'offsets' | 'groups', number>> {
+    const { offsets, groups, snapshots } = this.#ledgers;
+    return { offsets: offsets.bytes, groups: groups.bytes + snapshots.bytes };
+  }
+
   join(groupId: string, join: Omit<JoinRequest, 'ticket'>): Promise<JoinResponse> {
+    if (this.#addsMember(groupId, join) && !this.#context.budgets.groups.admits())
+      return Promise.resolve(rejectedJoin('GROUP_MAX_SIZE_REACHED', join.memberId));
     const modern = this.modern.groups.get(groupId);
     if (modern !== undefined && !this.#becomesClassic(groupId, modern)) return this.modern.join(groupId, modern, join);
     let group = this.groups.get(groupId);
@@ -324,6 +338,7 @@ export class GroupShard extends Shard<GroupRecord> {
     this.#transactions.clear();
     this.snapshots.clear();
     this.modern.clear();
+    for (const ledger of Object.values(this.#ledgers)) ledger.clear();
     this.#active.clear();
   }
 
@@ -333,6 +348,7 @@ export class GroupShard extends Shard<GroupRecord> {
     this.#transactions.clear();
     this.snapshots.clear();
     this.modern.clear();
+    for (const ledger of Object.values(this.#ledgers)) ledger.clear();
   }
 
   protected loaded(): void {
@@ -345,6 +361,7 @@ export class GroupShard extends Shard<GroupRecord> {
     for (const groupId of this.offsets.keys()) {
       if (!this.#has(groupId)) this.groups.set(groupId, new Group(this.#context.settings));
     }
+    for (const groupId of this.groups.keys()) this.#count(groupId);
     if (this.hasEnded) return;
     const { counters } = this.#context;
     counters.loads++;
@@ -357,8 +374,8 @@ export class GroupShard extends Shard<GroupRecord> {
   protected replayed(record: GroupRecord, place: RecordPlace): void {
     if (record.kind === 'offset') this.#applyOffset(record, place);
     else if (record.kind === 'modern') this.modern.apply(record, place.writtenMs);
-    else if (record.value === null) this.snapshots.delete(record.group);
-    else this.snapshots.set(record.group, record.value);
+    else this.#setSnapshot(record.group, record.value);
+    this.#count(record.group);
   }
 
   #appended(record: GroupRecord, producer: JoinedProducer | undefined): void {
@@ -366,8 +383,8 @@ export class GroupShard extends Shard<GroupRecord> {
       this.#pendingOffsetsOf(record.group, producer.producerId).appendPending(record, producer.producerId);
     else if (record.kind === 'offset') this.#offsetsOf(record.group).append(record, record.value);
     else if (record.kind === 'modern') this.modern.apply(record, this.ageMs);
-    else if (record.value === null) this.snapshots.delete(record.group);
-    else this.snapshots.set(record.group, record.value);
+    else this.#setSnapshot(record.group, record.value);
+    this.#count(record.group);
   }
 
   #apply(record: GroupRecord, place: OffsetPlace): void {
@@ -376,10 +393,33 @@ export class GroupShard extends Shard<GroupRecord> {
     if (record.value === null) this.#context.counters.deletions++;
     else this.#context.counters.commits++;
     this.#applyOffset(record, place);
+    this.#count(group);
     if (record.value === null || this.#has(group)) return;
     // The group was deleted while this commit was on its way. It returns, unless the log deletes the offset later.
     const stays = place.producerId !== undefined || this.offsets.get(group)?.last(record, record.value.topicId);
     if (stays) this.groups.set(group, new Group(this.#context.settings));
+    this.#count(group);
+  }
+
+  #setSnapshot(groupId: string, snapshot: GroupSnapshot | null): void {
+    if (snapshot === null) this.snapshots.delete(groupId);
+    else this.snapshots.set(groupId, snapshot);
+    this.#ledgers.snapshots.set(groupId, heapBytesOf(snapshot));
+  }
+
+  /** Must follow each change of a group or of its offsets. */
+  #count(groupId: string): void {
+    const members = this.groups.get(groupId) ?? this.modern.groups.get(groupId)?.stored;
+    this.#ledgers.groups.set(groupId, members === undefined ? 0 : GROUP_BYTES + textBytes(groupId) + members.bytes);
+    this.#ledgers.offsets.set(groupId, this.offsets.get(groupId)?.bytes ?? 0);
+  }
+
+  /** A member with an id has been admitted before, and a static one that restarts takes its old place. */
+  #addsMember(groupId: string, { memberId, instanceId }: MemberIdentity): boolean {
+    if (memberId !== '' || instanceId === null) return memberId === '';
+    const modern = this.modern.groups.get(groupId);
+    if (modern !== undefined) return modern.stored.staticMember(instanceId) === undefined;
+    return this.groups.get(groupId)?.hasStaticMember(instanceId) !== true;
   }
 
   #applyOffset(record: GroupRecord & { readonly kind: 'offset' }, { offset, producerId }: OffsetPlace): void {
@@ -441,6 +481,7 @@ export class GroupShard extends Shard<GroupRecord> {
     const group = this.groups.get(groupId);
     if (group !== undefined) return group.checkCommit(from, this.#now());
     if (from.generation >= 0) return 'ILLEGAL_GENERATION';
+    if (!this.#context.budgets.groups.admits()) return 'INVALID_COMMIT_OFFSET_SIZE';
     // A consumer without a group stores its offsets under a group id: this is a group without members.
     return this.#create(groupId) === undefined ? 'COORDINATOR_NOT_AVAILABLE' : undefined;
   }
@@ -470,9 +511,10 @@ export class GroupShard extends Shard<GroupRecord> {
     this.#dropIfBlank(groupId);
   }
 
-  /** Drops a group for which only a member id was requested, or whose first request was rejected. */
+  /** Drops a group for which only a member id was requested, or whose first request was rejected. Counts the others. */
   #dropIfBlank(groupId: string): void {
     if (this.groups.get(groupId)?.isBlank && !this.offsets.has(groupId)) this.groups.delete(groupId);
+    this.#count(groupId);
   }
 
   #persist(groupId: string, group: Group, { token, snapshot }: GroupEffect & { kind: 'persist' }): void {

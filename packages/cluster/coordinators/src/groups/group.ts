@@ -19,6 +19,9 @@ import {
 } from './group-types.ts';
 import { subscribedTopics } from './member-bytes.ts';
 
+/** Heap that a member takes with usual ids, beside its metadata. */
+const MEMBER_BYTES = 1000;
+
 // One group of the classic protocol. Pure: it takes events and times and returns effects.
 //
 //              join                     all have joined, or timeout
@@ -91,6 +94,16 @@ export class Group {
 
   get size(): number {
     return this.#body.roster.size;
+  }
+
+  /** An estimate of the memory of its members. Their assignments are those of the group's snapshot. */
+  get bytes(): number {
+    const { roster, pending } = this.#body;
+    return (roster.size + pending.size) * MEMBER_BYTES + roster.metadataBytes;
+  }
+
+  hasStaticMember(instanceId: string): boolean {
+    return this.#body.roster.staticMember(instanceId) !== undefined;
   }
 
   /** Whether the group has no members, no assigned member ids and no record in the log. */

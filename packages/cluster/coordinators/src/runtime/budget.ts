@@ -1,14 +1,75 @@
 // A coordinator cannot know whether the owner of an idle group or transactional id will return. So by default no timer
 // deletes them. They go only when the broker needs their room, the longest idle first.
+import type { Ports } from '@moldau/base';
 
 /** Whatever was used within this time stays. So a flood of new names cannot push out a program that merely pauses. */
 export const IDLE_MS_MIN: number = 7 * 86_400_000;
-/** The share of a coordinator's limit of entries that is its budget. The rest admits new ones until the next check. */
-export const BUDGET_SHARE = 0.9;
+/** The share of a coordinator's limit above which idle entries go. The rest admits new ones until the next check. */
+const BUDGET_SHARE = 0.9;
 /** A coordinator that has written nothing for this time writes the time to its log. Its successor counts on from there. */
 const UNNOTED_MS_MAX = 3_600_000;
 /** With a short expiry time, it does that more often: this many times within it. */
 const TIME_NOTES_PER_EXPIRY = 100;
+
+type StateKind = 'offsets' | 'groups' | 'transactional ids' | 'share states';
+
+/**
+ * The share of the heap for each kind of state. Each has its own, so that a flood of one does not stop the others. The rest
+ * leaves room for the state of a broker that fails, which is loaded whatever its size.
+ */
+const HEAP_SHARES: Readonly<Record<StateKind, number>> = {
+  offsets: 1 / 4,
+  groups: 1 / 8,
+  'transactional ids': 1 / 8,
+  'share states': 1 / 8,
+};
+const WARNING_INTERVAL_MS = 60_000;
+
+interface BudgetOptions {
+  readonly kind: StateKind;
+  readonly heapBytes: number;
+  readonly usedBytes: () => number;
+}
+
+/** The memory that one kind of state may take on a broker. Only requests that add to that state ask it. */
+export class Budget {
+  readonly #ports: Pick<Ports, 'clock' | 'logger'>;
+  readonly #options: BudgetOptions;
+  readonly #bytesMax: number;
+  #warnedMs = Number.NEGATIVE_INFINITY;
+
+  constructor(ports: Pick<Ports, 'clock' | 'logger'>, options: BudgetOptions) {
+    this.#ports = ports;
+    this.#options = options;
+    this.#bytesMax = Math.floor(options.heapBytes * HEAP_SHARES[options.kind]);
+  }
+
+  /** The size above which idle entries go. */
+  get idleBytesMax(): number {
+    return Math.floor(this.#bytesMax * BUDGET_SHARE);
+  }
+
+  /** Returns how many of the present entries stay if the others are idle: by their number, and by their average size. */
+  keptCount({ count, countMax }: Readonly<Record<'count' | 'countMax', number>>): number {
+    const usedBytes = this.#options.usedBytes();
+    const byNumber = Math.floor(countMax * BUDGET_SHARE);
+    if (usedBytes <= this.idleBytesMax) return byNumber;
+    return Math.min(byNumber, Math.floor((count * this.idleBytesMax) / usedBytes));
+  }
+
+  /** Whether the state may grow. Logs a refusal, because most responses have no room for its reason. */
+  admits(addedBytes = 0): boolean {
+    const [bytes, bytesMax] = [this.#options.usedBytes(), this.#bytesMax];
+    if (bytes + addedBytes <= bytesMax) return true;
+    const nowMs = this.#ports.clock.nowMs();
+    if (nowMs - this.#warnedMs < WARNING_INTERVAL_MS) return false;
+    this.#warnedMs = nowMs;
+    const { kind } = this.#options;
+    const toDo = 'delete unused groups, give the broker a larger heap, or add brokers';
+    this.#ports.logger.warn('a budget of memory is used up', { refused: `more ${kind}`, bytes, bytesMax, toDo });
+    return false;
+  }
+}
 
 /** A group or a transactional id that may be deleted. */
 export interface IdleEntry {

@@ -36,9 +36,13 @@ export class Shards<S extends AnyShard> {
 
   /** The number of groups, transactional ids or share states in all shards. */
   get size(): number {
-    let count = 0;
-    for (const { size } of this) count += size;
-    return count;
+    return this.sum(({ size }) => size);
+  }
+
+  sum(of: (shard: S) => number): number {
+    let sum = 0;
+    for (const shard of this) sum += of(shard);
+    return sum;
   }
 
   /** The partitions whose shards can answer now. */

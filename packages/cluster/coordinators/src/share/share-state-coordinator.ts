@@ -22,6 +22,7 @@ import {
   type ShareStateSummary,
   type StoredRateWindow,
 } from '@moldau/proto';
+import { Budget } from '../runtime/budget.ts';
 import { ClosedTopics } from '../runtime/closed-topics.ts';
 import type { CoordinatorPorts } from '../runtime/coordinator-log.ts';
 import type { InternalTopic } from '../runtime/internal-topic.ts';
@@ -47,12 +48,18 @@ export class ShareStateCoordinator {
   readonly shards: Shards<ShareStateShard>;
   readonly closedTopics: ClosedTopics;
 
-  constructor(ports: CoordinatorPorts, topic: InternalTopic, settings: ShareSettings) {
+  constructor(
+    ports: CoordinatorPorts,
+    topic: InternalTopic,
+    { settings, heapBytes }: { readonly settings: ShareSettings; readonly heapBytes: number },
+  ) {
     this.closedTopics = new ClosedTopics(ports.clock);
+    const usedBytes = (): number => this.shards.sum(({ bytes }) => bytes);
+    const budget = new Budget(ports, { kind: 'share states', heapBytes, usedBytes });
     const context: ShareStateContext = {
       ...ports,
       settings,
-      hasRoom: () => this.shards.size < settings.statesMax,
+      hasRoom: () => this.shards.size < settings.statesMax && budget.admits(),
       partitionCount: (topicId) => topicById(topic.image, topicId)?.partitions.length,
       isDeleted: (topicId, leaderEpoch) =>
         topicById(topic.image, topicId) === undefined && Math.max(leaderEpoch, 0) >= lastRecoveryEpoch(topic.image),

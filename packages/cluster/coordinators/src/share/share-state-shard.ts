@@ -1,6 +1,8 @@
 import { type ErrorCode, getOrCreate, type LeaderEpoch, type Offset } from '@moldau/base';
+import { textBytes } from '@moldau/metadata';
 import type { ShareEpochStart, StoredRateWindow } from '@moldau/proto';
 import type { CoordinatorPorts } from '../runtime/coordinator-log.ts';
+import { Ledger } from '../runtime/ledger.ts';
 import { Shard, type ShardPartition } from '../runtime/shard.ts';
 import { EPOCHS_STORED_MAX } from './diverging-offset.ts';
 import { type RateRecord, RateWindows, type RateWrite, SHARE_AND_RATE_RECORDS } from './rate-windows.ts';
@@ -10,6 +12,8 @@ import { ShareState, type ShareStateChange, type ShareStateValue, type Writer } 
 import type { StoredRecords } from './state-batch.ts';
 
 const EPOCH_END = 2 ** 31;
+/** Heap that a state takes beside the id of its group and its unfinished jobs, which their leader limits. */
+const STATE_BYTES = 1000;
 
 export interface ShareStateContext extends CoordinatorPorts {
   readonly settings: ShareSettings;
@@ -44,6 +48,7 @@ export class ShareStateShard extends Shard<ShardRecord> {
   readonly #statesByGroup = new Map<string, Set<StateEntry>>();
   /** The highest part of an update that the log has for a state, also of earlier snapshots. A deletion needs each key. */
   readonly #lastParts = new Map<string, number>();
+  readonly #ledger = new Ledger();
   readonly #rates = new RateWindows();
   readonly #unanswered = new Set<Outcome>();
   #lastWrite: Promise<ErrorCode | undefined> | undefined;
@@ -56,6 +61,10 @@ export class ShareStateShard extends Shard<ShardRecord> {
   /** Number of states. */
   get size(): number {
     return this.#states.size;
+  }
+
+  get bytes(): number {
+    return this.#ledger.bytes;
   }
 
   /** Returns the state to a new leader, and rejects the writes of earlier ones. Creates it if there is none. */
@@ -274,6 +283,7 @@ export class ShareStateShard extends Shard<ShardRecord> {
 
   #add(name: string, entry: StateEntry): void {
     this.#states.set(name, entry);
+    this.#ledger.set(name, STATE_BYTES + textBytes(name) + textBytes(entry.key.groupId));
     getOrCreate(this.#statesByGroup, entry.key.groupId, () => new Set()).add(entry);
   }
 
@@ -281,6 +291,7 @@ export class ShareStateShard extends Shard<ShardRecord> {
     const entry = this.#states.get(name);
     if (entry === undefined) return;
     this.#states.delete(name);
+    this.#ledger.set(name, 0);
     const ofGroup = this.#statesByGroup.get(entry.key.groupId);
     ofGroup?.delete(entry);
     if (ofGroup?.size === 0) this.#statesByGroup.delete(entry.key.groupId);
@@ -289,6 +300,7 @@ export class ShareStateShard extends Shard<ShardRecord> {
   #clear(): void {
     this.#states.clear();
     this.#statesByGroup.clear();
+    this.#ledger.clear();
     this.#lastParts.clear();
     this.#rates.clear();
   }

@@ -1,14 +1,15 @@
-import { BUDGET_SHARE, longestIdle } from '../runtime/budget.ts';
+import { longestIdle } from '../runtime/budget.ts';
 import type { TransactionContext } from './transaction-context.ts';
 import type { TransactionShard } from './transaction-shard.ts';
 
 /** Deletes the longest idle transactional ids while the broker has too many, see `runtime/budget.ts`. */
 export function evictIds(
   shards: readonly Pick<TransactionShard, 'size' | 'fault' | 'idle' | 'deleteIdle'>[],
-  { settings, logger }: Pick<TransactionContext, 'settings' | 'logger'>,
+  { settings, budget, logger }: Pick<TransactionContext, 'settings' | 'budget' | 'logger'>,
 ): void {
-  const idsMax = Math.floor(settings.idsMax * BUDGET_SHARE);
-  const count = shards.reduce((sum, { size }) => sum + size, -idsMax);
+  const ids = shards.reduce((sum, { size }) => sum + size, 0);
+  const idsMax = budget.keptCount({ count: ids, countMax: settings.idsMax });
+  const count = ids - idsMax;
   if (count <= 0) return;
   const serving = shards.filter(({ fault }) => fault === undefined);
   const idle = serving.flatMap((shard) => shard.idle().map((each) => ({ ...each, shard, bytes: 0 })));

@@ -1,4 +1,5 @@
 import type { ProducerId } from '@moldau/base';
+import type { Budget } from '../runtime/budget.ts';
 import type { CoordinatorPorts } from '../runtime/coordinator-log.ts';
 import type { Hold } from '../runtime/hold.ts';
 import type { MarkerSender } from './marker-sender.ts';
@@ -8,6 +9,7 @@ import type { TransactionSettings } from './transaction-settings.ts';
 /** Dependencies that all transactions of a broker share. */
 export interface TransactionContext extends CoordinatorPorts {
   readonly settings: TransactionSettings;
+  readonly budget: Budget;
   readonly counters: TransactionCounters;
   readonly hold: Hold;
   readonly markers: MarkerSender;

@@ -12,6 +12,7 @@ import { type BrokerState, topicById } from '@moldau/metadata';
 import type { Coverage } from '@moldau/proto';
 import type { MetadataAccess } from '../runtime/broker-access.ts';
 import type { BrokerChannels } from '../runtime/broker-channels.ts';
+import { Budget } from '../runtime/budget.ts';
 import type { CoordinatorPorts } from '../runtime/coordinator-log.ts';
 import { Hold } from '../runtime/hold.ts';
 import { InternalTopic } from '../runtime/internal-topic.ts';
@@ -91,6 +92,7 @@ export interface TransactionsInspection {
 export interface TransactionCoordinatorOptions extends Pick<TransactionContext, 'newProducerId' | 'settings'> {
   readonly metadata: MetadataAccess;
   readonly channels: BrokerChannels;
+  readonly heapBytes: number;
 }
 
 /**
@@ -106,15 +108,18 @@ export class TransactionCoordinator {
   readonly #markers: MarkerSender;
   readonly #counters = new TransactionCounters();
 
-  constructor(ports: CoordinatorPorts, { metadata, channels, newProducerId, settings }: TransactionCoordinatorOptions) {
+  constructor(ports: CoordinatorPorts, options: TransactionCoordinatorOptions) {
+    const { metadata, channels, newProducerId, settings, heapBytes } = options;
     const topic = new InternalTopic(metadata, transactionsTopic(settings));
     this.hold = new Hold(ports);
     this.#settings = settings;
     this.#topic = topic;
     this.#markers = new MarkerSender({ ...ports, image: () => topic.image, channels });
+    const usedBytes = (): number => this.shards.sum(({ bytes }) => bytes);
     const context: TransactionContext = {
       ...ports,
       settings,
+      budget: new Budget(ports, { kind: 'transactional ids', heapBytes, usedBytes }),
       counters: this.#counters,
       hold: this.hold,
       markers: this.#markers,

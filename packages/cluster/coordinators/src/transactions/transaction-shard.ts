@@ -1,5 +1,7 @@
 import { assert, type ErrorCode, isRetriable, type ProducerId, present } from '@moldau/base';
+import { textBytes } from '@moldau/metadata';
 import { unnotedMsMax } from '../runtime/budget.ts';
+import { Ledger } from '../runtime/ledger.ts';
 import { Shard, type ShardPartition } from '../runtime/shard.ts';
 import { complete, type Decision, type DecisionContext, fence, type Transaction } from './transaction.ts';
 import type { TransactionContext } from './transaction-context.ts';
@@ -9,6 +11,8 @@ import { TRANSACTION_RECORDS, type TransactionRecord } from './transaction-recor
 const WRITE_TIMEOUT_MS = 5000;
 /** Maximum number of records in a batch of deletions. */
 const DELETIONS_PER_BATCH = 1000;
+/** Heap that a transactional id takes beside its text and the partitions of an open transaction. */
+const ID_BYTES = 700;
 /** A record that changes no state: it deletes the empty transactional id, which no producer can have. */
 const NO_CHANGE: TransactionRecord = { transactionalId: '', value: null };
 
@@ -37,6 +41,7 @@ type Response = { readonly error: ErrorCode } | { readonly error: undefined; rea
 export class TransactionShard extends Shard<TransactionRecord> {
   readonly #context: TransactionContext;
   readonly #entries = new Map<string, Entry>();
+  readonly #ledger = new Ledger();
   /** When open transactions are aborted, by the monotonic clock. */
   readonly #timeouts = new Map<string, number>();
   /** Transactions that have all their markers, but whose completion the log has rejected. */
@@ -56,6 +61,10 @@ export class TransactionShard extends Shard<TransactionRecord> {
   /** Number of transactional ids, including those that are not replicated yet. */
   get size(): number {
     return this.#entries.size;
+  }
+
+  get bytes(): number {
+    return this.#ledger.bytes;
   }
 
   /** Number of open transactions. */
@@ -228,6 +237,7 @@ export class TransactionShard extends Shard<TransactionRecord> {
   protected dropState(): void {
     for (const reject of [...this.#unanswered]) reject('NOT_COORDINATOR');
     this.#entries.clear();
+    this.#ledger.clear();
     this.#timeouts.clear();
     this.#incomplete.clear();
   }
@@ -237,8 +247,9 @@ export class TransactionShard extends Shard<TransactionRecord> {
   }
 
   #change(transactionalId: string, { next, error }: Decision & { readonly kind: 'changed' }): Promise<Response> {
-    if (!this.#entries.has(transactionalId) && !this.#context.hasRoom())
-      return Promise.resolve({ error: 'COORDINATOR_NOT_AVAILABLE' });
+    const isNew = !this.#entries.has(transactionalId);
+    if (isNew && !this.#context.hasRoom()) return Promise.resolve({ error: 'COORDINATOR_NOT_AVAILABLE' });
+    if (isNew && !this.#context.budget.admits()) return Promise.resolve({ error: 'POLICY_VIOLATION' });
     const response = error === undefined ? { error, transaction: next } : { error };
     return this.#respondAfter({ transactionalId, value: next }, response);
   }
@@ -294,7 +305,7 @@ export class TransactionShard extends Shard<TransactionRecord> {
     entry.pending--;
     entry.replicated = value ?? undefined;
     if (value === null) {
-      if (entry.pending === 0) this.#entries.delete(transactionalId);
+      if (entry.pending === 0) this.#remove(transactionalId);
       return;
     }
     const { state } = value;
@@ -341,18 +352,25 @@ export class TransactionShard extends Shard<TransactionRecord> {
     if (entry === undefined) {
       entry = { replicated: undefined, appended: undefined, pending: 0 };
       this.#entries.set(transactionalId, entry);
+      this.#ledger.set(transactionalId, ID_BYTES + textBytes(transactionalId));
     }
     return entry;
   }
 
+  #remove(transactionalId: string): void {
+    this.#entries.delete(transactionalId);
+    this.#ledger.set(transactionalId, 0);
+  }
+
   protected replayed({ transactionalId, value }: TransactionRecord): void {
-    if (value === null) this.#entries.delete(transactionalId);
-    else this.#entries.set(transactionalId, { replicated: value, appended: value, pending: 0 });
+    if (value === null) this.#remove(transactionalId);
+    else Object.assign(this.#entryOf(transactionalId), { replicated: value, appended: value });
   }
 
   protected loadFailed(err: Error): void {
     this.#context.logger.error('transactions could not be loaded; retrying', { partition: this.partition, err });
     this.#entries.clear();
+    this.#ledger.clear();
   }
 
   protected loaded(): void {

@@ -4,14 +4,19 @@
  */
 import { assert, hostKey } from '@moldau/base';
 import type { Acl, AclResourceType } from '@moldau/proto';
+import { textBytes } from '../heap-bytes.ts';
 import { ShardedMap, type ShardedMapEdit } from '../sharded-map.ts';
 import { ACL_TEXT_LENGTH_MAX, ACL_WILDCARD } from './acl.ts';
 
 /** The resources that an ACL applies to. */
 export type ResourcePattern = Pick<Acl, 'resourceType' | 'patternType' | 'resourceName'>;
 
+/** Memory of an ACL and of its entries in the indexes, beside its texts. */
+const ACL_BYTES = 700;
+
 interface Indexes {
   readonly size: number;
+  readonly bytes: number;
   /** By {@link entriesKey}. */
   readonly entries: ShardedMap<readonly Acl[]>;
   /** Number of ACLs by {@link patternKey}. */
@@ -25,6 +30,7 @@ interface Indexes {
 export class AclSet {
   static readonly EMPTY: AclSet = new AclSet({
     size: 0,
+    bytes: 0,
     entries: ShardedMap.empty(),
     patterns: ShardedMap.empty(),
     writers: ShardedMap.empty(),
@@ -32,12 +38,15 @@ export class AclSet {
   });
 
   readonly size: number;
+  /** An estimate of its memory. */
+  readonly bytes: number;
   readonly #indexes: Indexes;
   #byPattern: ReadonlyMap<string, readonly Acl[]> | undefined;
   #namesHosts: boolean | undefined;
 
   private constructor(indexes: Indexes) {
     this.size = indexes.size;
+    this.bytes = indexes.bytes;
     this.#indexes = indexes;
   }
 
@@ -101,6 +110,7 @@ export class AclSetEdit {
   readonly #writers: ShardedMapEdit<number>;
   readonly #prefixLengths: Map<number, number>;
   #size: number;
+  #bytes: number;
 
   constructor(base: Indexes, make: (indexes: Indexes) => AclSet) {
     this.#make = make;
@@ -109,6 +119,7 @@ export class AclSetEdit {
     this.#writers = base.writers.edit();
     this.#prefixLengths = new Map(base.prefixLengths);
     this.#size = base.size;
+    this.#bytes = base.bytes;
   }
 
   get size(): number {
@@ -138,6 +149,7 @@ export class AclSetEdit {
   finish(): AclSet {
     return this.#make({
       size: this.#size,
+      bytes: this.#bytes,
       entries: this.#entries.finish(),
       patterns: this.#patterns.finish(),
       writers: this.#writers.finish(),
@@ -150,6 +162,8 @@ export class AclSetEdit {
     if (entries.length === 0) this.#entries.delete(entriesKey(acl, principal));
     else this.#entries.set(entriesKey(acl, principal), entries);
     this.#size += step;
+    // The keys of the indexes repeat the texts.
+    this.#bytes += step * (ACL_BYTES + 2 * (textBytes(resourceName) + textBytes(principal)));
     count(this.#patterns, patternKey(acl), step);
     if (patternType === 'prefixed') count(this.#prefixLengths, resourceName.length, step);
     if (resourceType === 'topic' && permission === 'allow' && (operation === 'write' || operation === 'all'))

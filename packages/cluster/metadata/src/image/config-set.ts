@@ -1,6 +1,8 @@
 import { listValue } from '@moldau/base';
 import type { ConfigResourceType } from '@moldau/proto';
+import { heapBytesOf } from '../heap-bytes.ts';
 import { ShardedMap, type ShardedMapEdit } from '../sharded-map.ts';
+import { isInternalTopic } from '../topic-name.ts';
 
 export interface ConfigResource {
   readonly type: ConfigResourceType;
@@ -24,6 +26,7 @@ interface Indexes {
   /** The keys of the topics that list a queue, by its name. */
   readonly listings: ShardedMap<readonly string[]>;
   readonly nextRank: number;
+  readonly bytes: number;
 }
 
 /**
@@ -35,6 +38,7 @@ export class ConfigSet {
     entries: ShardedMap.empty(),
     listings: ShardedMap.empty(),
     nextRank: 0,
+    bytes: 0,
   });
 
   readonly #indexes: Indexes;
@@ -46,6 +50,11 @@ export class ConfigSet {
 
   get size(): number {
     return this.#indexes.entries.size;
+  }
+
+  /** The memory of the configs of groups and of the clients' topics. The others are few, and the cluster needs them. */
+  get bytes(): number {
+    return this.#indexes.bytes;
   }
 
   get(key: string): ConfigsImage | undefined {
@@ -76,14 +85,15 @@ export class ConfigSet {
   /** Returns the set in which these resources have these values, and no others. */
   with(changes: Iterable<readonly [string, ConfigsImage]>): ConfigSet {
     const [entries, listings] = [this.#indexes.entries.edit(), this.#indexes.listings.edit()];
-    let { nextRank } = this.#indexes;
+    let { nextRank, bytes } = this.#indexes;
     for (const [key, configs] of changes) {
       const before = entries.get(key);
       if (configs.values.size === 0) entries.delete(key);
       else entries.set(key, { key, configs, rank: before?.rank ?? nextRank++ });
+      bytes += bytesOf(key, configs) - bytesOf(key, before?.configs);
       relist(listings, key, { before: queuesOf(before?.configs), after: queuesOf(configs) });
     }
-    return new ConfigSet({ entries: entries.finish(), listings: listings.finish(), nextRank });
+    return new ConfigSet({ entries: entries.finish(), listings: listings.finish(), nextRank, bytes });
   }
 }
 
@@ -102,6 +112,11 @@ function relist(
 
 function queuesOf(configs: ConfigsImage | undefined): ReadonlySet<string> {
   return new Set(configs?.type === 'topic' ? listValue(configs.values.get('queue.groups') ?? '') : []);
+}
+
+function bytesOf(key: string, configs: ConfigsImage | undefined): number {
+  const isCounted = configs?.type === 'group' || (configs?.type === 'topic' && !isInternalTopic(configs.name));
+  return isCounted && configs.values.size > 0 ? heapBytesOf(key) + heapBytesOf(configs) : 0;
 }
 
 function byRank(left: Entry, right: Entry): number {

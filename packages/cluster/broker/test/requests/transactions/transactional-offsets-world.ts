@@ -38,6 +38,7 @@ export class TransactionalOffsetsWorld extends GroupWorld {
         createTopics: () => Promise.reject(new Error('the topic exists')),
       },
       settings: { ...GROUP_SETTINGS_DEFAULT, topicPartitions: 1 },
+      heapBytes: 2 ** 30,
       hasAuthorizer: false,
       transactionPartitions,
       shareStates: { delete: () => Promise.reject(new Error('there are no share groups')) },

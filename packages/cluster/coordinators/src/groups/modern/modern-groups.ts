@@ -34,6 +34,11 @@ import { ModernState } from './modern-state.ts';
 /** Maximum number of groups in one sweep whose target assignment is computed again. */
 const REFRESHES_PER_SWEEP = 100;
 
+const NO_MEMORY = reject(
+  'GROUP_MAX_SIZE_REACHED',
+  'The groups of this broker fill their share of its heap. Delete unused groups, or give the broker more memory.',
+);
+
 type Outcome = (error: ErrorCode | undefined) => void;
 
 /** The last write of a group that is not replicated yet. */
@@ -92,6 +97,8 @@ export class ModernGroups {
     if (fault !== undefined) return Promise.resolve(fault);
     const found = this.#groupFor(type, groupId, request.epoch);
     if ('error' in found) return Promise.resolve(found);
+    if (request.epoch === 0 && !isMember(found.group, request) && !this.#context.budgets.groups.admits())
+      return Promise.resolve(NO_MEMORY);
     const decision = found.group.heartbeat(request, this.#now());
     if (decision.error !== undefined) return Promise.resolve(decision);
     const { response } = decision;
@@ -248,7 +255,7 @@ export class ModernGroups {
     const classic = this.#shard.groups.get(groupId);
     const group = this.#newGroup(type, groupId);
     if (classic === undefined) {
-      if (this.#context.hasRoom()) return { group, before: [] };
+      if (this.#context.hasRoom()) return this.#context.budgets.groups.admits() ? { group, before: [] } : NO_MEMORY;
       return reject('COORDINATOR_NOT_AVAILABLE', 'This broker coordinates its maximum number of groups.');
     }
     if (type === 'share') return this.#notOfType(type, groupId);
@@ -327,14 +334,14 @@ export class ModernGroups {
 }
 
 /** Returns why a request of a member begins a new epoch, if it does. The group has not applied it yet. */
-function causeOf(
-  { stored }: ModernGroup,
-  { memberId, instanceId, epoch }: MemberIdentity & { readonly epoch: number },
-): string {
+function causeOf(group: ModernGroup, request: MemberIdentity & { readonly epoch: number }): string {
+  const { memberId, epoch } = request;
   if (epoch < 0) return `member ${memberId} left`;
-  const isKnown =
-    stored.members.has(memberId) || (instanceId !== null && stored.staticMember(instanceId) !== undefined);
-  return `member ${memberId} ${isKnown ? 'changed its subscription or its assignor' : 'joined'}`;
+  return `member ${memberId} ${isMember(group, request) ? 'changed its subscription or its assignor' : 'joined'}`;
+}
+
+function isMember({ stored }: ModernGroup, { memberId, instanceId }: MemberIdentity): boolean {
+  return stored.members.has(memberId) || (instanceId !== null && stored.staticMember(instanceId) !== undefined);
 }
 
 /** The callback of a change that the next sweep repeats if it fails. */

@@ -1,4 +1,6 @@
 import type { PartitionId, TopicId } from '@moldau/base';
+import { heapBytesOf } from '@moldau/metadata';
+import { Ledger } from '../../runtime/ledger.ts';
 import { type Assignment, NO_PARTITIONS } from './assignment.ts';
 import type { MemberMetadata, ModernGroupType, ModernRecord } from './modern-records.ts';
 import { type CurrentAssignment, NOTHING_ASSIGNED } from './reconciliation.ts';
@@ -17,6 +19,7 @@ export class ModernState {
   readonly #static = new Map<string, string>();
   /** The member that has each partition or was told to give it up. Not for share groups, whose members share. */
   readonly #owners = new Map<TopicId, Map<PartitionId, string>>();
+  readonly #ledger = new Ledger();
   #epoch = 0;
   #classicMembers = 0;
 
@@ -39,6 +42,11 @@ export class ModernState {
     return this.#classicMembers;
   }
 
+  /** An estimate of the memory of its members. */
+  get bytes(): number {
+    return this.#ledger.bytes;
+  }
+
   staticMember(instanceId: string): string | undefined {
     return this.#static.get(instanceId);
   }
@@ -56,6 +64,10 @@ export class ModernState {
   }
 
   apply(record: ModernRecord): void {
+    if ('member' in record) {
+      const key = `${record.part} ${record.member}`;
+      this.#ledger.set(key, record.value === null ? 0 : heapBytesOf(key) + heapBytesOf(record.value));
+    }
     switch (record.part) {
       case 'epoch':
         this.#epoch = record.value ?? 0;

@@ -13,7 +13,9 @@ const EXPLANATIONS: Partial<Record<ErrorCode, string>> = {
     'the broker does not allow this sessionTimeoutMs: see group.min.session.timeout.ms and group.max.session.timeout.ms',
   INVALID_GROUP_ID: 'a group cannot have this name',
   GROUP_MAX_SIZE_REACHED:
-    'it has the maximum number of members, or their metadata has the maximum size: see group.max.size',
+    'it has the maximum number of members, their metadata has the maximum size, or its broker has no memory for more: see group.max.size and the log of the broker',
+  INVALID_COMMIT_OFFSET_SIZE:
+    'the commit is too large, or the group or its broker has no room for more offsets: delete unused groups or offsets',
   GROUP_AUTHORIZATION_FAILED: 'this client lacks a permission on the group: ask an administrator for an ACL',
   TOPIC_AUTHORIZATION_FAILED: 'this client lacks a permission on a topic of the group: ask an administrator for an ACL',
   GROUP_ID_NOT_FOUND: 'there is no such group',

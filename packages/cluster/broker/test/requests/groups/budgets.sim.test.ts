@@ -1,0 +1,126 @@
+import { errorCodeFromNumber } from '@moldau/base';
+import { alterShareGroupOffsets, consumerGroupHeartbeat, deleteGroups, offsetCommit } from '@moldau/kafka-protocol';
+import { expect, test } from 'vitest';
+import { GroupWorld } from '../../support/group-world.ts';
+
+/** It has 256 KiB for offsets, and 128 KiB each for groups, transactional ids and share states. */
+const HEAP_BYTES = 1024 * 1024;
+const LONG = 'x'.repeat(4000);
+
+class World extends GroupWorld {
+  static async open(seed: string): Promise<World> {
+    const world = new World(seed);
+    await world.openWith(1);
+    await world.restart(HEAP_BYTES);
+    return world;
+  }
+
+  async restart(heapBytes: number): Promise<void> {
+    this.kill(1);
+    await this.startBroker(1, { heapBytes });
+    await this.run(6000);
+    await this.coordinatorId('g');
+  }
+
+  async store(groupId: string, committedMetadata: string, partitionIndex = 0): Promise<string> {
+    const topics = [{ name: 't', partitions: [{ partitionIndex, committedOffset: 7, committedMetadata }] }];
+    const response = await this.kafka(1).ask(offsetCommit, 8, { groupId, topics });
+    return nameOf(response.topics[0]?.partitions[0]?.errorCode);
+  }
+
+  async delete(groupId: string): Promise<string> {
+    return nameOf((await this.kafka(1).ask(deleteGroups, 2, { groupsNames: [groupId] })).results[0]?.errorCode);
+  }
+}
+
+function nameOf(errorCode = -1): string {
+  return errorCode === 0 ? 'none' : errorCodeFromNumber(errorCode);
+}
+
+/** Repeats a request until it is refused. Returns how many were accepted, and the error. */
+async function fill(request: (at: number) => Promise<string | undefined>): Promise<[number, string]> {
+  for (let at = 0; at < 50; at++) {
+    const error = (await request(at)) ?? 'none';
+    if (error !== 'none') return [at, error];
+  }
+  return [50, 'none'];
+}
+
+test('budgets: offsets are refused when they fill their share of the heap, and fit again after a deletion', async () => {
+  const world = await World.open('offsets');
+  expect(await world.store('small', '9')).toBe('none');
+  expect(await fill((at) => world.store(`g${at}`, LONG))).toEqual([31, 'INVALID_COMMIT_OFFSET_SIZE']);
+  expect(world.ring.events().findLast(({ level }) => level === 'warn')?.fields).toMatchObject({
+    refused: 'more offsets',
+  });
+  expect(await world.store('small', LONG)).toBe('INVALID_COMMIT_OFFSET_SIZE');
+  expect(await world.delete('g0')).toBe('none');
+  expect(await world.store('g31', LONG)).toBe('none');
+  expect(await world.store('g1', '')).toBe('none');
+  expect(await world.store('g32', LONG)).toBe('none');
+});
+
+test('budgets: offsets beyond the budget are loaded, and can be committed again', async () => {
+  const world = await World.open('smaller heap');
+  for (const groupId of ['a', 'b', 'c']) await world.store(groupId, LONG);
+  await world.store('small', '9');
+  await world.restart(1024);
+  expect(world.committed(world.broker(1).groups, 'b')).toBe(7);
+  expect([await world.store('b', LONG), await world.store('small', '10')]).toEqual(['none', 'none']);
+  expect(await world.store('small', '', 1)).toBe('INVALID_COMMIT_OFFSET_SIZE');
+});
+
+test('budgets: groups with long ids are refused, although their offsets are small', async () => {
+  const world = await World.open('long ids');
+  expect(await fill((at) => world.store(`${at}${LONG}`, ''))).toEqual([13, 'INVALID_COMMIT_OFFSET_SIZE']);
+  expect(await world.delete(`0${LONG}`)).toBe('none');
+  expect(await world.store(`next${LONG}`, '')).toBe('none');
+});
+
+test('budgets: new members of either protocol are refused, and those that are there go on', async () => {
+  const world = await World.open('members');
+  const { groups } = world.broker(1);
+  const protocols = [{ name: 'range', metadata: new Uint8Array(50_000) }];
+  const join = (groupId: string, more = {}) => world.settle(world.join(groups, groupId, { protocols, ...more }));
+  const beat = async (memberId: string, memberEpoch: number, subscribedTopicNames = ['t']): Promise<string> => {
+    const request = { groupId: 'modern', memberId, memberEpoch, subscribedTopicNames, rebalanceTimeoutMs: 10_000 };
+    return nameOf((await world.kafka(1).ask(consumerGroupHeartbeat, 1, { ...request, topicPartitions: [] })).errorCode);
+  };
+  expect(await beat('first', 0)).toBe('none');
+  const { memberId } = await join('classic');
+  await join('static', { instanceId: 'pod' });
+  expect(await fill(async (at) => (await join(`g${at}`)).error)).toEqual([1, 'GROUP_MAX_SIZE_REACHED']);
+  expect([await beat('second', 0), await beat('first', 0)]).toEqual(['GROUP_MAX_SIZE_REACHED', 'none']);
+  expect((await join('classic', { memberId })).error).toBeUndefined();
+  expect((await join('static', { instanceId: 'pod' })).error).toBeUndefined();
+  groups.leave('classic', [{ memberId, instanceId: null }]);
+  const topics = Array.from({ length: 20 }, (_, at) => `${at}`.padEnd(1000, 'x'));
+  expect([await beat('second', 0, topics), await beat('third', 0)]).toEqual(['none', 'GROUP_MAX_SIZE_REACHED']);
+  expect([await beat('second', -1), await beat('third', 0)]).toEqual(['none', 'none']);
+});
+
+test('budgets: new transactional ids are refused, and known ones go on, also beyond the budget', async () => {
+  const world = await World.open('transactions');
+  const initialize = async (id: string): Promise<string | undefined> =>
+    (await world.settle(world.broker(1).transactions.initialize(id, { timeoutMs: 1000, current: undefined }))).error;
+  await world.settle(world.broker(1).transactions.find('x'));
+  await world.run(1000);
+  expect(await fill((at) => initialize(`${at}${LONG}`))).toEqual([16, 'POLICY_VIOLATION']);
+  await world.restart(1024);
+  expect([await initialize(`0${LONG}`), await initialize('new')]).toEqual([undefined, 'POLICY_VIOLATION']);
+});
+
+test('budgets: states of share groups are refused, and fit again after a deletion', async () => {
+  const world = await World.open('share states');
+  const start = async (groupId: string): Promise<string> => {
+    const topics = [{ topicName: 't', partitions: [{ partitionIndex: 0, startOffset: 0 }] }];
+    const { errorCode, responses } = await world.kafka(1).ask(alterShareGroupOffsets, 0, { groupId, topics });
+    return nameOf(errorCode || responses[0]?.partitions[0]?.errorCode);
+  };
+  // The first request creates the topic of the states.
+  await start(`0${LONG}`);
+  await world.run(1000);
+  expect(await fill((at) => start(`${at}${LONG}`))).toEqual([8, 'COORDINATOR_NOT_AVAILABLE']);
+  expect(await world.delete(`0${LONG}`)).toBe('none');
+  expect(await start(`8${LONG}`)).toBe('none');
+});

@@ -1,0 +1,83 @@
+import { RequestError } from '@moldau/base';
+import { type Acl, AclFilter, ConfigChange, ControllerService, NewTopic } from '@moldau/proto';
+import { expect, test } from 'vitest';
+import { TestBroker, World } from './world.ts';
+
+/** It has 64 KiB for the metadata that clients add. */
+const HEAP_BYTES = 256 * 1024;
+const REFUSED = expect.stringMatching(/^POLICY_VIOLATION: .* a quarter of the controller's heap/);
+
+async function opened() {
+  const world = new World(1, [11], { heapBytes: HEAP_BYTES });
+  await world.startAll();
+  const active = await world.activeNode();
+  const broker = new TestBroker(world, 1);
+  await broker.join(active);
+  const channel = broker.channel(active);
+  const options = { timeoutMs: 5_000 };
+  const outcome = (call: Promise<unknown>): Promise<string> =>
+    world.settle(
+      call.then(
+        () => 'accepted',
+        (error: unknown) => (error instanceof RequestError ? `${error.code}: ${error.message}` : String(error)),
+      ),
+    );
+  const alter = (change: Partial<ConfigChange>) => {
+    const request = { changes: [ConfigChange.create(change)], resources: [], validateOnly: false, force: false };
+    return outcome(channel.call(ControllerService.alterConfigs, request, options));
+  };
+  return {
+    alter,
+    configure: (resourceName: string, value: string | undefined) =>
+      alter({ resourceType: 'group', resourceName, name: 'share.delivery.count.limit', value }),
+    create: (name: string, configs: Readonly<Record<string, string>>) => {
+      const topics = [NewTopic.create({ name, replicationFactor: 1, configs: new Map(Object.entries(configs)) })];
+      return outcome(channel.call(ControllerService.createTopics, { topics, validateOnly: false }, options));
+    },
+    allow: (count: number) => {
+      const acls = Array.from({ length: count }, (_, at): Acl => {
+        const pattern = {
+          resourceType: 'topic',
+          patternType: 'literal',
+          resourceName: `${at}`.padEnd(500, 'x'),
+        } as const;
+        return { ...pattern, principal: 'User:a', host: '*', operation: 'read', permission: 'allow' };
+      });
+      return outcome(channel.call(ControllerService.createAcls, { acls }, options));
+    },
+    revokeAll: () => {
+      const any = AclFilter.create({ resourceType: 'any', patternType: 'any', operation: 'any', permission: 'any' });
+      return outcome(channel.call(ControllerService.deleteAcls, { filters: [any] }, options));
+    },
+    limit: (count: number) => {
+      const alterations = Array.from({ length: count }, (_, at) => ({
+        entity: [{ type: 'user', name: `${at}`.padEnd(255, 'x') }],
+        changes: [{ key: 'producer_byte_rate', value: 1 }],
+      }));
+      return outcome(channel.call(ControllerService.alterClientQuotas, { alterations, validateOnly: false }, options));
+    },
+  };
+}
+
+function group(at: number): string {
+  return `${at}`.padEnd(4000, 'x');
+}
+
+test('metadata budget: configs are refused beyond it, unless they do not grow or the cluster needs them', async () => {
+  const { alter, configure, create } = await opened();
+  for (let at = 0; at < 3; at++) expect(await configure(group(at), '5')).toBe('accepted');
+  expect(await configure(group(3), '5')).toEqual(REFUSED);
+  const configs = { 'leader.replication.throttled.replicas': Array(5000).fill('0:1').join() };
+  expect(await create('orders', configs)).toEqual(REFUSED);
+  expect(await create('__consumer_offsets', configs)).toBe('accepted');
+  expect(await alter({ resourceType: 'cluster', name: 'log.retention.ms', value: '1000' })).toBe('accepted');
+  expect([await configure(group(0), '6'), await configure(group(1), undefined)]).toEqual(['accepted', 'accepted']);
+  expect(await configure(group(3), '5')).toBe('accepted');
+});
+
+test('metadata budget: ACLs and quotas share it', async () => {
+  const { allow, limit, revokeAll } = await opened();
+  expect([await allow(30), await allow(20)]).toEqual([REFUSED, 'accepted']);
+  expect(await limit(30)).toEqual(REFUSED);
+  expect([await revokeAll(), await limit(30)]).toEqual(['accepted', 'accepted']);
+});
