@@ -254,10 +254,9 @@ function drawTraffic(setting: Setting, random: SimRandom, { startMs, count }: { 
     );
   }
   // In a replay, a time can be far ahead of all others, and still be too old for one of the present.
-  // A joined table cannot tell it from its own lag, and reports the updates before that time as missed.
   const pastMs = WALL_ORIGIN_MS - 40_000;
   const isReplay = setting.isLive && unitMs > TICK_MS && pastMs - nowMs > GRACE_MS_DEFAULT;
-  if (isReplay && !inputs.some(({ isJoined }) => isJoined) && near.chance(0.5))
+  if (isReplay && near.chance(0.5))
     return inputs.map((it) => (it === victim ? { ...it, timeMs: pastMs, isAhead: true, isPast: true } : it));
   const isUnchecked = sources.some(({ topic, hasTimeInValue }) => topic === victim?.topic && hasTimeInValue);
   const aheadMs = isUnchecked ? (random.chance(0.5) ? 3_650 : 0.5) * DAY_MS : 50 * 60_000;

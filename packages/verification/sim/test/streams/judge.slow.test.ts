@@ -15,8 +15,11 @@ const WRONG_BEFORE_QUIET = 2_009;
 const FAILED_ONCE = [166, 787, WRONG_BEFORE_QUIET];
 /** A quiet topic did not take the time of the other one, and an update of the same ms as a record was no dead letter. */
 const FAILED_IN_DRIVER = [1_589, 8_981, WRONG_BEFORE_QUIET];
-/** One record is under a minute ahead; a stream lags behind a computed table; a table lags before an aggregate. */
-const RARE = [194, 1_666, 4_394];
+/**
+ * One record is under a minute ahead; a stream lags behind a computed table; a table lags before an aggregate; a joined
+ * record has a wrong time in the past.
+ */
+const RARE = [194, 1_666, 4_394, 1_448];
 
 const SELECTION = env['JUDGE_SEEDS'];
 const [FIRST = 0, LAST = FIRST] = (SELECTION ?? '0-999').split('-').map(Number);

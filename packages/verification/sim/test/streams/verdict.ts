@@ -69,7 +69,8 @@ function overtakers({ inputs, unattended, isLive }: Case, update: Input): Input[
   if (!update.isJoined) return [];
   const sent = inputs.slice(0, inputs.indexOf(update));
   const before = isLive ? sent : unattended.length > 0 ? sent.filter((it) => !unattended.includes(it)) : [];
-  return before.filter(({ isJoined, isAhead, timeMs }) => !isJoined && !isAhead && update.timeMs <= timeMs + SKEW_MS);
+  // Only a time in the future is known to be wrong. One in the past looks like a table that lags.
+  return before.filter((it) => !it.isJoined && (!it.isAhead || it.isPast) && update.timeMs <= it.timeMs + SKEW_MS);
 }
 
 /** Returns the value of the input that a value was made of. */
