@@ -5,6 +5,7 @@
     {{- include "moldau.guardSiteList" . }}
     {{- include "moldau.guardOwnEntry" . }}
     {{- include "moldau.guardSharing" . }}
+    {{- include "moldau.guardTwoSites" . }}
   {{- else if not (has (int .Values.controllers.replicas) (list 1 3 5 7)) }}
     {{- fail "controllers.replicas must be 1, 3, 5 or 7" }}
   {{- else if not (int .Values.brokers.replicas) }}
@@ -76,6 +77,24 @@
   {{- end }}
 {{- end }}
 
+{{- define "moldau.sitesWithBrokers" }}
+{{- $count := 0 }}
+{{- range .Values.sites }}{{ if .brokers }}{{ $count = add1 $count }}{{ end }}{{ end }}
+{{- $count }}
+{{- end }}
+
+{{- /* Not empty if this release provisions the sites, and has no value for min.insync.zones. */ -}}
+{{- define "moldau.lacksMinZones" }}
+{{- if and .Values.sites (include "moldau.provisions" .) (not (pluck "min.insync.zones" .Values.provisioning.config .Values.controllers.settings .Values.settings)) }}true{{ end }}
+{{- end }}
+
+{{- /* With two zones, each minimum gives something up, so no default is right. */ -}}
+{{- define "moldau.guardTwoSites" }}
+  {{- if and (include "moldau.lacksMinZones" .) (eq (include "moldau.sitesWithBrokers" .) "2") }}
+    {{- fail "two sites have brokers, so choose min.insync.zones in provisioning.config. With 2, the loss of a site stops writes and loses no acknowledged record. With 1, writes go on and records may be lost" }}
+  {{- end }}
+{{- end }}
+
 {{- define "moldau.siteWarnings" }}
 {{- range .Values.sites }}
 {{- if gt (int .controllers) (include "moldau.spareControllers" $ | int) }}
@@ -85,11 +104,10 @@ WARNING: Without the site {{ .name }}, the other controllers are no majority. Sp
 {{- if and .Values.sites (lt (int .Values.stopWaitSeconds) 3600) }}
 WARNING: If two sites evict a pod at the same moment, the second waits only {{ int .Values.stopWaitSeconds }} s for the first to return. Set stopWaitSeconds=3600.
 {{- end }}
-{{- if and .Values.sites (include "moldau.provisions" .) (not (hasKey .Values.provisioning.config "min.insync.zones")) }}
+{{- if include "moldau.lacksMinZones" . }}
 WARNING: An acknowledged record may be in one site only. Choose min.insync.zones in provisioning.config.
 {{- end }}
-{{- $withBrokers := 0 }}
-{{- range .Values.sites }}{{ if .brokers }}{{ $withBrokers = add1 $withBrokers }}{{ end }}{{ end }}
+{{- $withBrokers := include "moldau.sitesWithBrokers" . | int }}
 {{- range list "offsets.topic" "transaction.state.log" "share.coordinator.state.topic" }}
 {{- $setting := print . ".replication.factor" }}
 {{- if and (eq $withBrokers 2) (int $.Values.brokers.replicas) (lt (pluck $setting $.Values.brokers.settings $.Values.settings | first | int) 4) }}

@@ -38,7 +38,8 @@ export const SITES: readonly { readonly name: string; readonly brokers: number; 
 
 export function siteRelease(site: string, values: object = {}): Release {
   const replicas = SITES.find(({ name }) => name === site)?.brokers;
-  return { example: 'sites', values: { site, brokers: { replicas }, ...values } };
+  const ofFirst = site === SITES[0]?.name && { provisioning: { config: { 'min.insync.zones': 2 } } };
+  return { example: 'sites', values: { site, brokers: { replicas }, ...ofFirst, ...values } };
 }
 
 /** Returns the manifests of a release in the namespace `streams`. @throws an error with the message of helm */

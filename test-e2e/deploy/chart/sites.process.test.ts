@@ -114,8 +114,15 @@ test('sites: a layout that would not survive the loss of one gets warnings', asy
   };
   const { data } = (await render(siteRelease('west', values))).one('ConfigMap', 'moldau-warnings');
   expect(data?.['warnings']).toMatch(
-    /Without the site east.*stopWaitSeconds=3600.*min.insync.zones.*offsets.topic.*default.replication.factor=4/s,
+    /Without the site east.*stopWaitSeconds=3600.*offsets.topic.*default.replication.factor=4/s,
   );
+});
+
+test('sites: two with brokers need a choice of min.insync.zones, and three get a warning without one', async () => {
+  const unchosen = { provisioning: {} };
+  await expect(render(siteRelease('west', unchosen))).rejects.toThrow('choose min.insync.zones');
+  const three = await render(siteRelease('west', { ...unchosen, sites: [WEST, EAST, { ...NORTH, brokers: 2 }] }));
+  expect(three.one('ConfigMap', 'moldau-warnings').data?.['warnings']).toContain('min.insync.zones');
 });
 
 test.concurrent.each<[object, string]>([

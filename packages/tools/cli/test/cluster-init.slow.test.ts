@@ -39,6 +39,23 @@ test('cluster init: a folder has one key, which no other file has, and no path o
   ]);
 });
 
+test('cluster init: two zones need a choice of min.insync.zones', async () => {
+  for (const [options, message] of [
+    ['--zones w,e,w', /two zones needs --min-insync-zones/],
+    ['--zones w,e', /each of the 3 machines/],
+    ['--zones w,,e', /each of the 3 machines/],
+    ['--zones w,e,w --min-insync-zones 3', /at most 2/],
+    ['--min-insync-zones 2', /at most 1/],
+  ] as const)
+    expect(await init(`a b c ${options}`)).toMatchObject({ code: 2, err: expect.stringMatching(message) });
+  expect(await init('a b c --zones w,e,n --dry-run')).toMatchObject({ code: 0 });
+  expect(files()).toEqual({});
+  expect(await init('a b c --zones w,e,w --min-insync-zones 2')).toMatchObject({ code: 0 });
+  expect([...'abc'].map(settingsOf)).toMatchObject(
+    [...'wew'].map((zone) => ({ 'broker.rack': zone, 'min.insync.zones': '2' })),
+  );
+});
+
 test('cluster init: a second run changes nothing, and says what it has not applied', async () => {
   await init('a b c');
   const before = files();

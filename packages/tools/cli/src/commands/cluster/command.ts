@@ -14,6 +14,12 @@ export function addCluster(program: CliCommand): void {
     .argument('<hosts...>', 'the machines, each as HOST or HOST,ADDRESS,...; the first three are also controllers')
     .option('--dir <directory>', 'directory of the authority and the folders', nonEmpty, 'moldau-security')
     .option('--data <directory>', "absolute path of the data on each machine; default: data in the node's folder")
+    .option('--zones <names>', 'the zone of each machine, in their order, such as west,east,west')
+    .option(
+      '--min-insync-zones <count>',
+      'zones that must have a record before it is acknowledged; required with two zones',
+      integer(1),
+    )
     .option('--days <count>', 'how long the certificates are valid; default 365', integer(1))
     .runs(local(PREVIEWS), async (context, hosts: string[], options) =>
       (await import('./init.ts')).initCluster(context, hosts, options),

@@ -15,6 +15,8 @@ export interface InitOptions {
   readonly dir: string;
   readonly data?: string;
   readonly days?: number;
+  readonly zones?: string;
+  readonly minInsyncZones?: number;
 }
 
 interface Row extends Pick<PlannedNode, 'id' | 'roles' | 'grpcAddress'> {
@@ -56,13 +58,17 @@ export async function initCluster(
 async function writeFolders(
   context: Context,
   machines: readonly string[],
-  { dir, data, days }: InitOptions,
+  { dir, data, days, zones, minInsyncZones }: InitOptions,
 ): Promise<Row[]> {
   const { dryRun } = context.options;
   const directory = path.resolve(context.io.directory, dir);
   const runs = await readHostList(directory);
   const [known, foundingCount] = [runs.flat(), (runs[0] ?? machines).length];
-  const nodes = planNodes(machines, foundingCount, data);
+  const nodes = planNodes(machines, foundingCount, {
+    data,
+    zones: zones?.split(',').map((each) => each.trim()),
+    minInsyncZones,
+  });
   if (known.some((host, at) => nodes[at]?.host !== host))
     throw usageError(
       `${dir} belongs to a cluster of ${known.join(' ')}`,

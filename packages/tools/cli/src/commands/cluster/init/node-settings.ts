@@ -15,6 +15,14 @@ export interface PlannedNode {
   readonly settings: ReadonlyMap<string, string>;
 }
 
+/** What the options of the command say. */
+interface Choices {
+  readonly data?: string | undefined;
+  /** One for each machine. */
+  readonly zones?: readonly string[] | undefined;
+  readonly minInsyncZones?: number | undefined;
+}
+
 /** The fewest machines of which one may fail. */
 export const TOLERANT_MACHINES_MIN = 3;
 
@@ -32,12 +40,18 @@ const PORTS = { CONTROLLER: 19090, GRPC: 19100, KAFKA: 9092, ADMIN: 19644 } as c
 export function planNodes(
   machines: readonly string[],
   foundingCount: number,
-  data: string = DATA_DEFAULT,
+  { data = DATA_DEFAULT, zones, minInsyncZones }: Choices,
 ): PlannedNode[] {
   const holders = machines.map(nodeHolder);
   const hosts = holders.map(dialledHost);
   checkDialled(hosts);
   checkApart(holders.map(boundHost), data);
+  if (zones !== undefined && (zones.length !== machines.length || zones.includes('')))
+    throw usageError(
+      `--zones must name a zone for each of the ${machines.length} machines`,
+      'write --zones west,east,west',
+    );
+  checkMinimum(new Set(zones?.slice(0, foundingCount)).size, minInsyncZones);
   const voters = hosts
     .slice(0, foundingCount < TOLERANT_MACHINES_MIN ? 1 : TOLERANT_MACHINES_MIN)
     .map((host, at) => `${at + 1}@${addressOf('CONTROLLER', host)}`);
@@ -63,8 +77,27 @@ export function planNodes(
       ['default.replication.factor', String(Math.min(foundingCount, TOLERANT_MACHINES_MIN))],
       ...locking,
     ]);
+    const zone = zones?.[at];
+    if (zone !== undefined) settings.set('broker.rack', zone);
+    if (minInsyncZones !== undefined) settings.set('min.insync.zones', String(minInsyncZones));
     return { id, holder, host, roles, grpcAddress: addressOf('GRPC', host), settings };
   });
+}
+
+/** With two zones, each minimum gives something up, so no default is right. */
+function checkMinimum(zoneCount: number, minInsyncZones: number | undefined): void {
+  if (zoneCount === 2 && minInsyncZones === undefined)
+    throw usageError(
+      'a cluster in two zones needs --min-insync-zones',
+      'with 2, the loss of a zone stops writes and loses no acknowledged record. With 1, writes go on and records may be lost',
+    );
+  // Topics get no more replicas than that by default.
+  const max = Math.min(Math.max(zoneCount, 1), TOLERANT_MACHINES_MIN);
+  if ((minInsyncZones ?? 1) > max)
+    throw usageError(
+      `--min-insync-zones can be at most ${max} with these zones`,
+      'lower it, or name more zones with --zones',
+    );
 }
 
 function checkDialled(hosts: readonly string[]): void {
