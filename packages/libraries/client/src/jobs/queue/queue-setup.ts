@@ -170,7 +170,7 @@ export class QueueSetup {
   /** Creates the dead-letter topic with the configs that the declaration needs, so that nobody must alter it. */
   async #ensureLetters(topic: string): Promise<void> {
     const kept = letterTopicConfigs(await this.#configs.describe(this.#topic));
-    await this.#configs.ensureDeadLetterTopic(topic, kept);
+    await this.#configs.ensureDeadLetterTopic(topic, kept, this.#queue.topic.replicationFactor);
   }
 
   async #allowAttempts(): Promise<void> {

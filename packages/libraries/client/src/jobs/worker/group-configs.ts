@@ -116,12 +116,13 @@ export class GroupConfigs {
     }
   }
 
-  /** @param ofNew further configs for a topic that is created */
-  async ensureDeadLetterTopic(topic: string, ofNew: Configs): Promise<void> {
+  /** `ofNew` has further configs for a topic that is created. Only such a topic gets the `replicationFactor`. */
+  async ensureDeadLetterTopic(topic: string, ofNew: Configs, replicationFactor?: number): Promise<void> {
     try {
       const client = { ports: this.#source.ports, admin: () => this.#admin };
       const creation = createTopicIfMissing(client, {
         name: topic,
+        replicationFactor,
         configs: { ...ofNew, ...DEAD_LETTER_TOPIC_CONFIGS },
       });
       await abortable(creation, this.#signal);
