@@ -41,6 +41,8 @@ export interface DiskFacts {
 
 export interface TopicOnDisk {
   readonly bytes: number;
+  /** How much of its growth since the last sample is in replicas that a reassignment adds. Such a copy ends. */
+  readonly copiedBytes: number;
   readonly partitions: readonly number[];
   readonly config: Pick<TopicConfig, 'localRetentionBytes' | 'localRetentionMs' | 'segmentBytes' | 'isTiered'>;
 }
@@ -63,7 +65,12 @@ export class DiskRules {
     const topics = [...facts.topics].map(([topic, now]) => this.#grown(topic, now, facts.stepMs));
     const logBytes = topics.reduce((sum, { bytes }) => sum + bytes, 0);
     this.#topics = new Map(topics.map((each) => [each.topic, each]));
-    this.#samples = [...this.#samples.slice(1 - Math.max(...WINDOW_STEPS)), { freeBytes, logBytes }];
+    // Copied bytes count as if they had always been there, so they take room and make no trend.
+    const copiedBytes = topics.reduce((sum, each) => sum + each.copiedBytes, 0);
+    const earlier = this.#samples
+      .slice(1 - Math.max(...WINDOW_STEPS))
+      .map((each) => ({ freeBytes: each.freeBytes - copiedBytes, logBytes: each.logBytes + copiedBytes }));
+    this.#samples = [...earlier, { freeBytes, logBytes }];
     const filling = WINDOW_STEPS.map((steps) => this.#filling(facts, steps)).find((each) => each !== undefined);
     const isFull = roomBytes <= 0;
     const isLow = freeBytes < totalBytes * FREE_SHARE_MIN && logBytes > freeBytes * LOGS_SHARE_MIN;
@@ -90,7 +97,7 @@ export class DiskRules {
 
   #grown(topic: string, now: TopicOnDisk, stepMs: number): Growing {
     const before = this.#topics.get(topic) ?? { ...now, topic, bytesPerMs: 0, steps: 0 };
-    const rate = (now.bytes - before.bytes) / stepMs;
+    const rate = (now.bytes - now.copiedBytes - before.bytes) / stepMs;
     // Keep the previous growth rate if the topic has shrunk: deleted segments hide how much was written.
     if (rate < 0 || (rate === 0 && before.steps === 0)) return { ...before, ...now };
     const steps = Math.min(before.steps + 1, RATE_STEPS);

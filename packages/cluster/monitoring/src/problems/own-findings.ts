@@ -1,6 +1,6 @@
 import { counted, getOrCreate, type Offset, type Ports, type ProducerId } from '@moldau/base';
 import { OFFSETS_TOPIC, TRANSACTIONS_TOPIC } from '@moldau/coordinators';
-import { bySeverity, normalWaitMs, topicByName, topicConfig } from '@moldau/metadata';
+import { bySeverity, normalWaitMs, partitionOf, topicByName, topicConfig } from '@moldau/metadata';
 import type { BlockedPartition, Findings, FindTransactionsResponse } from '@moldau/proto';
 import type { BrokerView, Replica } from '../broker-view.ts';
 import type { ReportsView } from '../reports/broker-reports.ts';
@@ -53,6 +53,8 @@ export class OwnFindings {
   readonly #groups: GroupWatch;
   readonly #jobLosses = new JobLossRules();
   #disks = new Map<string, DiskRules>();
+  /** The size of each replica that a reassignment was adding at the last sample. */
+  #addedBytes = new Map<string, number>();
   /** The first offset of the oldest open transaction of each partition, and when it was first seen. */
   #open = new Map<Replica, { readonly offset: Offset; readonly seenMs: number }>();
   #last: { readonly nowMs: number; readonly shards: ReadonlySet<number>; readonly skipped: number } | undefined;
@@ -190,16 +192,30 @@ export class OwnFindings {
     const { ports, broker, series } = this.#parts;
     const before = this.#disks;
     this.#disks = new Map();
+    const [image, addedBefore] = [broker.image(), this.#addedBytes];
+    this.#addedBytes = new Map();
     for (const directory of broker.directories.online) {
       const [path, space] = [directory.path, directory.space()];
       if (space === undefined) continue;
-      const topics = new Map<string, Pick<TopicOnDisk, 'config'> & { bytes: number; partitions: number[] }>();
+      const topics = new Map<
+        string,
+        Pick<TopicOnDisk, 'config'> & { bytes: number; copiedBytes: number; partitions: number[] }
+      >();
       for (const { name, sizeBytes } of directory.logs()) {
         const replica = broker.replicas.get(name.topicId, name.partition);
         if (replica === undefined) continue;
-        const topic = getOrCreate(topics, replica.topic, () => ({ bytes: 0, partitions: [], config: replica.config }));
+        const topic = getOrCreate(topics, replica.topic, () => ({
+          bytes: 0,
+          copiedBytes: 0,
+          partitions: [],
+          config: replica.config,
+        }));
         topic.bytes += sizeBytes;
         topic.partitions.push(name.partition);
+        const key = `${path} ${name.topicId} ${name.partition}`;
+        const isAdded = partitionOf(image, name.topicId, name.partition)?.addingReplicas.includes(broker.nodeId);
+        if (isAdded) this.#addedBytes.set(key, sizeBytes);
+        if (isAdded || addedBefore.has(key)) topic.copiedBytes += Math.max(0, sizeBytes - (addedBefore.get(key) ?? 0));
       }
       const rules = before.get(path) ?? new DiskRules();
       rules.step({

@@ -146,7 +146,7 @@ test.each<[string, (step: number) => [number, number], Partial<TopicOnDisk['conf
     const topics = new Map(
       Object.entries({ big: 3_000, logs }).map(([name, size]) => [
         name,
-        { bytes: size * MIB, partitions: [0], config },
+        { bytes: size * MIB, copiedBytes: 0, partitions: [0], config },
       ]),
     );
     rules.step({
@@ -161,6 +161,23 @@ test.each<[string, (step: number) => [number, number], Partial<TopicOnDisk['conf
     });
   }
   expect(told(rules.problem ? [rules.problem] : [])).toMatch(expected);
+});
+
+test('disk rules: the copy of a reassignment makes no trend, and hides none', () => {
+  const config = { localRetentionBytes: -1, localRetentionMs: -1, segmentBytes: 1_000 * MIB, isTiered: false };
+  const problemWith = (producedMib: number): string => {
+    const rules = new DiskRules();
+    for (let at = 0; at < 60; at++) {
+      const bytes = at * (30 + producedMib) * MIB;
+      const freeBytes = 7_000 * MIB - bytes;
+      const topics = new Map([['logs', { bytes, copiedBytes: at && 30 * MIB, partitions: [0], config }]]);
+      const space = { freeBytes, roomBytes: freeBytes, totalBytes: 10_000 * MIB };
+      rules.step({ ...STEPS, ...space, nodeId: 1, path: '/d', wallMs: NOW_MS, topics });
+    }
+    return told(rules.problem ? [rules.problem] : []);
+  };
+  expect(problemWith(0)).toMatch(NOTHING);
+  expect(problemWith(30)).toMatch(/full in about .*180.0 MiB a minute/);
 });
 
 test.each<[string, Partial<OpenTransaction>, boolean, RegExp]>([
