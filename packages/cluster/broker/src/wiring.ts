@@ -217,7 +217,7 @@ function wireTimeline(
 function wireControllerLink(
   basics: Basics,
   { observer, timeline }: Parts<'observer' | 'timeline'>,
-  later: Later<'activation' | 'listeners' | 'cordons'>,
+  later: Later<'activation' | 'listeners' | 'cordons' | 'coordinators'>,
 ): Parts<'registration' | 'reports' | 'proposer' | 'producerIds' | 'witness'> {
   const { ports, logger, config, link, lease, clusterId, turn, counters } = basics;
   const { nodeId } = config;
@@ -245,6 +245,7 @@ function wireControllerLink(
       ready: later().activation.isActive && reports.isIdle,
       patienceMs: patienceMs(),
       stalls: witness.stalls,
+      internalFactors: later().coordinators.internalFactors,
       ...space.next(),
     }),
     events: {

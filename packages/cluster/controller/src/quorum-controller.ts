@@ -53,10 +53,12 @@ import type { ElectionCause } from './quorum-node.ts';
 import { LogElections } from './recovery/log-elections.ts';
 import { Absences } from './repair/absences.ts';
 import type { BalanceStep } from './repair/balance-step.ts';
+import { FactorReports } from './repair/factor-reports.ts';
 import type { Copies } from './repair/own-moves.ts';
 import { RepairLoop } from './repair/repair-loop.ts';
 import { ReplicaRepair } from './repair/replica-repair.ts';
 import { SpaceReports } from './repair/space-reports.ts';
+import { targetFindings } from './repair/target-findings.ts';
 import { VoterRepair } from './repair/voter-repair.ts';
 import { ZoneDrain } from './repair/zone-drain.ts';
 import { Handover } from './sick-parts/handover.ts';
@@ -92,7 +94,8 @@ export class QuorumController implements MetadataReactions, WatchedCluster {
   readonly starting: StartingBrokers = new StartingBrokers();
   readonly handover: Handover;
   readonly space: SpaceReports;
-  readonly #absences = new Absences();
+  readonly factors: FactorReports = new FactorReports();
+  readonly #absences: Absences;
   readonly #drain: ZoneDrain;
   readonly #ports: Ports;
   readonly #config: ControllerConfig;
@@ -114,6 +117,7 @@ export class QuorumController implements MetadataReactions, WatchedCluster {
 
   constructor(ports: Ports, config: ControllerConfig, times: ControllerTimes) {
     this.#ports = ports;
+    this.#absences = new Absences(ports.clock);
     this.#config = config;
     this.#times = times;
     this.controllerId = config.nodeId;
@@ -223,6 +227,11 @@ export class QuorumController implements MetadataReactions, WatchedCluster {
     return zoneFindings(this.committed, { nodeId, rack, unsteadyIds: this.#watch?.unsteadyIds() ?? [] });
   }
 
+  /** Empty unless this node is the active controller. */
+  get targetProblems(): readonly ClusterProblem[] {
+    return this.writer.leading ? targetFindings(this.committed, this.factors.current(this.projected)) : [];
+  }
+
   /** Undefined unless this node is the active controller. */
   get elections(): LogElections | undefined {
     return this.#elections;
@@ -305,7 +314,7 @@ export class QuorumController implements MetadataReactions, WatchedCluster {
 
   onSnapshot(image: ClusterImage): void {
     this.timeline.loaded(image);
-    this.#absences.loaded(this.#ports.clock.wallMs());
+    this.#absences.loaded();
     this.#pumpAtEndOfTurn();
   }
 
@@ -353,6 +362,7 @@ export class QuorumController implements MetadataReactions, WatchedCluster {
       context: this.context,
       times: this.#absences,
       space: this.space,
+      factors: this.factors,
       write: (records, cause) => this.#write(records, cause),
     });
     this.#repair = new RepairLoop(

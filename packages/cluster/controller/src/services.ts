@@ -7,11 +7,12 @@ import {
   type UnaryMethod,
   unaryHandler,
 } from '@moldau/base';
-import { type ClusterImage, checkMirrorGuard, historyOf } from '@moldau/metadata';
+import { type ClusterImage, checkMirrorGuard, historyOf, topicByName } from '@moldau/metadata';
 import type { MirrorGuard } from '@moldau/proto';
 import { ControllerService, type DescribeQuorumResponse, type QuorumReplica, RecoveryService } from '@moldau/proto';
 import { type Replica, replicaName } from '@moldau/raft';
 import { createWhenStarted } from './brokers/create-when-started.ts';
+import { emptyTopicIds } from './brokers/empty-topics.ts';
 import { createAcls, deleteAcls } from './managers/acls.ts';
 import { registerBroker, unregisterBroker } from './managers/brokers.ts';
 import { beginAdoption, finishAdoption } from './managers/bucket-recoveries.ts';
@@ -35,6 +36,7 @@ import { alterScramCredentials } from './managers/scram-credentials.ts';
 import { removeTail } from './managers/tail-removals.ts';
 import { alterTeams } from './managers/teams.ts';
 import { confirmKeeper, resetStore } from './managers/tiers.ts';
+import { growsOnlyIfEmpty } from './managers/topic-growth.ts';
 import { createPartitions, deleteTopics } from './managers/topics.ts';
 import { importUsers } from './managers/user-imports.ts';
 import { withConvertedPoint } from './old-formats/index.ts';
@@ -93,7 +95,16 @@ export function controllerHandlers(
     ),
     decided(service.deleteTopics, deleteTopics),
     decided(service.deleteKeptTopics, deleteTopics),
-    decided(service.createPartitions, guarded(createPartitions)),
+    unaryHandler(service.createPartitions, async (request, { deadlineMs }) => {
+      controller.requireActive();
+      const { committed } = controller;
+      const topics = request.topics.flatMap(({ name }) => topicByName(committed, name) ?? []);
+      const doubtful = topics.filter(({ name }) => growsOnlyIfEmpty(committed, name));
+      const emptyIds = await emptyTopicIds(ports, controller, doubtful, deadlineMs);
+      return await controller.submit((image, context) =>
+        guarded(createPartitions)(image, request, { ...context, emptyIds }),
+      );
+    }),
     decided(
       service.alterConfigs,
       (image, request, context) => {
@@ -160,6 +171,7 @@ export function controllerHandlers(
         ...quorum.problems,
         ...controller.repairProblems,
         ...controller.zoneProblems,
+        ...controller.targetProblems,
         ...(controller.elections?.problems ?? []),
       ],
       () => controller.requireActive(),

@@ -42,7 +42,13 @@ const cordon = (image: ClusterImage, id: number): ClusterImage => alter(image, '
 const fence = (image: ClusterImage, id: number): ClusterImage => apply(image, fenceBroker(image, id));
 
 function step(image: ClusterImage): ReplicaStep {
-  const heard = { times: new Absences(), usedPercents: new Map(), reports: new Map(), leftMs: new Map() };
+  const heard = {
+    times: new Absences({ nowMs: () => 0, wallMs: () => 0 }),
+    factors: new Map(),
+    usedPercents: new Map(),
+    reports: new Map(),
+    leftMs: new Map(),
+  };
   return replicaStep({ image, config: repairConfig(image), mode: 'off', wallMs: 0, ...heard }, context());
 }
 

@@ -37,6 +37,7 @@ function largest(replicationFactor: number): ClusterImage {
           isRecoveringFromBucket: false,
           tailRemoval: undefined,
           failoverEpoch: undefined,
+          originOrder: undefined,
         },
       },
     }),

@@ -460,6 +460,7 @@ describe('leader election', () => {
             isRecoveringFromBucket: undefined,
             tailRemoval: undefined,
             failoverEpoch: undefined,
+            originOrder: undefined,
             moved: undefined,
             addingReplicas: undefined,
             removingReplicas: undefined,

@@ -55,12 +55,12 @@ test('declared queues: only the copy of a mirror gets more partitions', () => {
   expect(grow({ ...QUEUE, 'mirror.state': 'mirroring' })).toBe('');
 });
 
-test('compacted topics: only the copy of a mirror gets more partitions, or a topic whose policy is lifted', () => {
+test('compacted topics: only the copy of a mirror gets more partitions, or a topic that accepts the loss', () => {
   const request = { topics: [GrowTopic.create({ name: 't', partitions: 2 })], validateOnly: false };
   const grow = (configs: Record<string, string>): string | undefined =>
     createPartitions(create(configs).image, request, context()).respond(0).outcomes[0]?.message;
   for (const policy of ['compact', 'compact,delete'])
     expect(grow({ 'cleanup.policy': policy })).toContain('is compacted');
   expect(grow({ 'cleanup.policy': 'compact', 'mirror.state': 'mirroring' })).toBe('');
-  expect(grow({ 'cleanup.policy': '' })).toBe('');
+  expect(grow({ 'cleanup.policy': 'compact', 'unclean.partition.growth.enable': 'true' })).toBe('');
 });

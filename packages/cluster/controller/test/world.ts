@@ -313,6 +313,7 @@ export class TestBroker {
         stalls: undefined,
         unanswered: false,
         diskUsedPercent: 0,
+        internalFactors: [],
         space: undefined,
       });
       ports.timers.after(HEARTBEAT_MS, send);

@@ -1,7 +1,9 @@
 import type { ErrorCode, Logger, NodeId, Ports, ProducerId, RpcHandler } from '@moldau/base';
 import { type ClusterDelta, HEAP_BYTES_DEFAULT } from '@moldau/metadata';
+import type { HeartbeatRequest } from '@moldau/proto';
 import { GroupCoordinator, type GroupCoordinatorOptions } from './groups/group-coordinator.ts';
 import { GROUP_SETTINGS_DEFAULT, type GroupSettings } from './groups/group-settings.ts';
+import { OFFSETS_TOPIC } from './groups/offsets-topic.ts';
 import type { MetadataAccess, Replica } from './runtime/broker-access.ts';
 import { BrokerChannels } from './runtime/broker-channels.ts';
 import type { CoordinatorOutage } from './runtime/coordinator-outage.ts';
@@ -9,12 +11,18 @@ import { InternalTopic } from './runtime/internal-topic.ts';
 import type { AnyShard } from './runtime/shard.ts';
 import type { Shards } from './runtime/shards.ts';
 import type { TransactionPartitions } from './runtime/transaction-partitions.ts';
-import { SHARE_SETTINGS_DEFAULT, type ShareSettings, shareStateTopic } from './share/share-settings.ts';
+import {
+  SHARE_SETTINGS_DEFAULT,
+  SHARE_STATE_TOPIC,
+  type ShareSettings,
+  shareStateTopic,
+} from './share/share-settings.ts';
 import { ShareStateClient } from './share/share-state-client.ts';
 import { ShareStateCoordinator } from './share/share-state-coordinator.ts';
 import { PartitionJoiner } from './transactions/partition-joiner.ts';
 import { TransactionCoordinator } from './transactions/transaction-coordinator.ts';
 import { TRANSACTION_SETTINGS_DEFAULT, type TransactionSettings } from './transactions/transaction-settings.ts';
+import { TRANSACTIONS_TOPIC } from './transactions/transactions-topic.ts';
 
 /** Time for the response of a coordinator of share states, beyond the time that it waits for replication. */
 const SHARE_STATE_GRACE_MS = 1000;
@@ -56,6 +64,8 @@ export class Coordinators {
   readonly shareStateClient: ShareStateClient;
   readonly transactionPartitions: TransactionPartitions;
   readonly channels: BrokerChannels;
+  /** The replication factors that the settings give to the topics of these coordinators. */
+  readonly internalFactors: HeartbeatRequest['internalFactors'];
   readonly #shards: HostedShards[];
   readonly #added: HostedShards[] = [];
 
@@ -69,11 +79,12 @@ export class Coordinators {
       (id) => metadata.image().brokers.get(id)?.grpcAddress,
     );
     this.channels = channels;
+    const transactionSettings = { ...TRANSACTION_SETTINGS_DEFAULT, ...config.transactions };
     this.transactions = new TransactionCoordinator(ownPorts, {
       ...broker,
       channels,
       heapBytes,
-      settings: { ...TRANSACTION_SETTINGS_DEFAULT, ...config.transactions },
+      settings: transactionSettings,
     });
     this.transactionPartitions =
       config.transactionPartitions ?? new PartitionJoiner({ ...ports, channels }, nodeId, this.transactions);
@@ -90,6 +101,11 @@ export class Coordinators {
       settings: this.groupSettings,
       heapBytes,
     });
+    this.internalFactors = [
+      { topic: OFFSETS_TOPIC, replicationFactor: this.groupSettings.topicReplicationFactor },
+      { topic: TRANSACTIONS_TOPIC, replicationFactor: transactionSettings.topicReplicationFactor },
+      { topic: SHARE_STATE_TOPIC, replicationFactor: this.shareSettings.topicReplicationFactor },
+    ];
     this.#shards = [this.groups.shards, this.transactions.shards, this.shareStates.shards];
   }
 

@@ -80,6 +80,7 @@ export * from './partition/leader-zones.ts';
 export * from './partition/move-mark.ts';
 export * from './partition/partition-invariants.ts';
 export * from './partition/partition-problems.ts';
+export * from './partition/partition-target.ts';
 export * from './partition/reassignment.ts';
 export { balanceReplicas } from './placement/balance-replicas.ts';
 export { addLoad, type BrokerSpace, evenLoads, type Load, noLoad, replicaLoad } from './placement/even-loads.ts';
@@ -112,6 +113,7 @@ export {
   isGroupsTopic,
   isInternalTopic,
   MIRRORS_TOPIC,
+  SERVICE_TOPICS,
   TIER_STATE_TOPIC,
   topicCollisionKey,
 } from './topic-name.ts';

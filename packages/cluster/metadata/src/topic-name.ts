@@ -26,6 +26,17 @@ export function isInternalTopic(name: string): boolean {
   return INTERNAL_TOPICS.has(name);
 }
 
+/** The topics in which the services store their state, under their default names. */
+export const SERVICE_TOPICS: ReadonlySet<string> = new Set([
+  MIRRORS_TOPIC,
+  '_schemas',
+  '_moldau-console-sessions',
+  '_moldau-idempotency',
+  'moldau-connect-configs',
+  'moldau-connect-offsets',
+  'moldau-connect-status',
+]);
+
 /** Whether the topic has the state of groups or share groups. Of the internal topics, backups have only these. */
 export function isGroupsTopic(name: string): boolean {
   return GROUPS_TOPICS.includes(name);

@@ -133,6 +133,7 @@ export function partitionState(
     isRecoveringFromBucket: false,
     tailRemoval: undefined,
     failoverEpoch: undefined,
+    originOrder: undefined,
     ...fields,
   };
 }

@@ -66,6 +66,7 @@ test('optional fields: an absent field differs from 0 and from an empty message'
             isRecoveringFromBucket: undefined,
             tailRemoval: undefined,
             failoverEpoch: undefined,
+            originOrder: undefined,
             moved: undefined,
             addingReplicas: undefined,
             removingReplicas: undefined,

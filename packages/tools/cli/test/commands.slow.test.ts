@@ -105,11 +105,14 @@ describe('cluster', () => {
     expect(jsonOf(health.out).items).toContainEqual({ check: 'sick-parts', ok: false, detail: 'disk-stalled: why' });
   });
 
-  test.each(['voter-emptied', 'voter-duplicated'])('%s: health fails, although all voters answer', async (kind) => {
-    const cluster = withTopics();
-    cluster.problems = [ClusterProblem.create({ kind, summary: kind })];
-    expect(await cluster.run(['cluster', 'health'])).toMatchObject({ code: 3, out: expect.stringContaining(kind) });
-  });
+  test.each(['voter-emptied', 'voter-duplicated', 'too-few-replicas', 'min-zones-unchosen'])(
+    '%s: health fails, although all voters answer',
+    async (kind) => {
+      const cluster = withTopics();
+      cluster.problems = [ClusterProblem.create({ kind, summary: kind })];
+      expect(await cluster.run(['cluster', 'health'])).toMatchObject({ code: 3, out: expect.stringContaining(kind) });
+    },
+  );
 
   test('offline data directory: health fails; replace-directory asks first and names the lost records', async () => {
     const cluster = withTopics();

@@ -150,6 +150,7 @@ export class TestController {
             isRecoveringFromBucket: false,
             tailRemoval: undefined,
             failoverEpoch: undefined,
+            originOrder: undefined,
           },
         },
       });
@@ -261,6 +262,7 @@ const NO_CHANGE = {
   isRecoveringFromBucket: undefined,
   tailRemoval: undefined,
   failoverEpoch: undefined,
+  originOrder: undefined,
   moved: undefined,
   addingReplicas: undefined,
   removingReplicas: undefined,

@@ -31,6 +31,7 @@ import {
 } from '@moldau/metadata';
 import { type Demotion, type HeartbeatRequest, HeartbeatResponse } from '@moldau/proto';
 import type { ControllerTimes } from '../config.ts';
+import type { FactorReports } from '../repair/factor-reports.ts';
 import type { SpaceReports } from '../repair/space-reports.ts';
 import { Demotions } from '../sick-parts/demotions.ts';
 import type { Handover } from '../sick-parts/handover.ts';
@@ -54,6 +55,7 @@ export interface WatchedCluster {
   readonly isOverdue: boolean;
   readonly handover: Handover;
   readonly space: SpaceReports;
+  readonly factors: FactorReports;
   /** Rejects with a RequestError when this node no longer leads. */
   confirmLeadership(): Promise<void>;
   fence(brokerId: NodeId, cause: string): void;
@@ -138,6 +140,7 @@ export class BrokerWatch {
     this.#demotions.heard(request);
     this.#cluster.handover.heard(request);
     this.#cluster.space.heard(request);
+    this.#cluster.factors.heard(request);
     const patienceMs = Math.min(request.patienceMs, PATIENCE_MS_MAX);
     this.#connections.set(brokerId, { stream, brokerEpoch, lastSequence: request.sequence, patienceMs });
 

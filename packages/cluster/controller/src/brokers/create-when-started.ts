@@ -49,6 +49,6 @@ function mayFitSoon(
   const voterIds = writer.quorum.state.voters.map(({ nodeId }) => nodeId);
   if (!isInternalTopic(name))
     return starting.expects(replicationFactor, image, voterIds, nowMs) || starting.mayGrow(nowMs);
-  // After a rejection it takes fewer replicas for good, so each broker counts. A single node would always wait in vain.
+  // After a rejection it begins with fewer replicas, so each broker counts. A single node would always wait in vain.
   return starting.expects(1, image, voterIds, nowMs) || (voterIds.length > 1 && starting.mayGrow(nowMs));
 }

@@ -3,6 +3,7 @@
  */
 import { type NodeId, RequestError, randomUuid, topicPartitionKey } from '@moldau/base';
 import {
+  allowsOriginOrder,
   brokersText,
   type ClusterImage,
   cancelReassignment,
@@ -11,6 +12,7 @@ import {
   hasReplica,
   inSyncMinimum,
   isCordoned,
+  isReassigning,
   type PartitionState,
   partitionContext,
   type ReassignmentVerdict,
@@ -70,7 +72,9 @@ export function alterPartitionReassignments(
     );
     // The partition already has this assignment.
     if (change === undefined) return OK;
-    changes.set(key, change);
+    const keepsOrder = allowsOriginOrder(image.features) && !isReassigning(partition);
+    const brokerIds = partition.replicas.map(({ brokerId }) => brokerId);
+    changes.set(key, keepsOrder ? { ...change, originOrder: { brokerIds } } : change);
     replicas += verdict.assignment.replicas.length;
     return OK;
   });

@@ -7,6 +7,7 @@ import {
   type Random,
   RequestError,
   randomUuid,
+  type TopicId,
   topicNameProblem,
 } from '@moldau/base';
 import {
@@ -457,6 +458,7 @@ function partitionRecord(
         isRecoveringFromBucket,
         tailRemoval: undefined,
         failoverEpoch: undefined,
+        originOrder: undefined,
       },
     },
   };
@@ -507,10 +509,15 @@ export function deleteTopics(
   };
 }
 
+interface GrowthContext extends DecisionContext {
+  /** The topics whose leaders have just told that they have no records. */
+  readonly emptyIds?: ReadonlySet<TopicId>;
+}
+
 export function createPartitions(
   image: ClusterImage,
   request: CreatePartitionsRequest,
-  context: DecisionContext,
+  context: GrowthContext,
 ): Decision<CreatePartitionsResponse> {
   const records: MetadataRecord[] = [];
   const budget = new PartitionBudget(image, context);
@@ -522,7 +529,7 @@ export function createPartitions(
     const topic = topicByName(image, grow.name);
     if (topic === undefined)
       return rejection('UNKNOWN_TOPIC_OR_PARTITION', `There is no topic "${grow.name}". Check the name.`);
-    const planned = attempt(() => planGrowth(image, topic, grow, budget, context.random));
+    const planned = attempt(() => planGrowth(image, topic, grow, budget, context));
     if (planned instanceof RequestError) return rejection(planned.code, planned.message);
     records.push(...planned);
     return OK;
@@ -539,7 +546,7 @@ function planGrowth(
   topic: TopicImage,
   grow: GrowTopic,
   budget: PartitionBudget,
-  random: Random,
+  { random, emptyIds }: GrowthContext,
 ): MetadataRecord[] {
   if (isInternalTopic(topic.name)) {
     throw new RequestError(
@@ -554,7 +561,7 @@ function planGrowth(
       `Topic ${topic.name} has ${today} partitions, and they never become fewer. Give a total above ${today}.`,
     );
   }
-  checkKeysMayMove(image, topic.name);
+  checkKeysMayMove(image, topic.name, emptyIds?.has(topic.topicId) === true);
   const partitionCount = grow.partitions - today;
   budget.check(partitionCount);
   // Replicas where they will be: a reassignment in progress counts as done.

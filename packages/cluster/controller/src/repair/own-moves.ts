@@ -35,12 +35,15 @@ export function noCopies(): Copies {
 
 /** Returns the replicas that a move of the controller adds; none if a client has started or changed the move. */
 export function ownAdditions({ replicas, addingReplicas, removingReplicas }: PartitionState): AddedReplica[] {
-  if (addingReplicas.length === 0 || addingReplicas.length !== removingReplicas.length) return [];
+  if (addingReplicas.length === 0) return [];
   const added = replicas.flatMap((replica) => {
     const mark = addingReplicas.includes(replica.brokerId) ? moveMarkOf(replica) : undefined;
-    return mark && removingReplicas.includes(mark.replacedId) ? { ...replica, ...mark } : [];
+    return mark && (mark.reason === 'grow' || removingReplicas.includes(mark.replacedId))
+      ? { ...replica, ...mark }
+      : [];
   });
-  return added.length === addingReplicas.length ? added : [];
+  const replacing = added.filter(({ reason }) => reason !== 'grow');
+  return added.length === addingReplicas.length && replacing.length === removingReplicas.length ? added : [];
 }
 
 export function followOwnMoves(plan: RepairPlan): Copies {
@@ -81,16 +84,17 @@ function count(plan: RepairPlan, state: PartitionState, added: readonly AddedRep
 
 function whyCancel(facts: RepairFacts, state: PartitionState, added: readonly AddedReplica[]): string | undefined {
   const patienceMs = Math.min(facts.config.delayMs, TARGET_AWAY_MS_MAX);
+  const { unhealthyIds } = facts.targetOf(state);
   const isRebuild = added.some(({ reason }) => reason === 'rebuild');
   // A rebuild adds a copy even if it cannot end. Any other move would only stand in the way of one.
-  const away = (isRebuild ? added : targetReplicas(state)).find((replica) =>
-    facts.hasCome((facts.awaySinceMs(replica) ?? Number.POSITIVE_INFINITY) + patienceMs),
+  const away = (isRebuild ? added : targetReplicas(state)).find(
+    (replica) => unhealthyIds.includes(replica.brokerId) && facts.hasCome(facts.awaySinceMs(replica) + patienceMs),
   );
-  if (away !== undefined) return `the move needs broker ${away.brokerId}, which is away or has lost a disk`;
+  if (away !== undefined) return `the move needs broker ${away.brokerId}, which is away, is demoted or has lost a disk`;
   const behind = added.filter(({ brokerId }) => !state.isr.includes(brokerId));
   const cordoned = behind.find(({ brokerId }) => isCordoned(facts.image, brokerId));
   if (cordoned !== undefined) return `broker ${cordoned.brokerId} was cordoned`;
-  if (isRebuild && state.removingReplicas.every((id) => state.isr.includes(id)))
+  if (isRebuild && state.removingReplicas.every((id) => state.isr.includes(id) && !unhealthyIds.includes(id)))
     return 'the replicas that were away are in sync again';
   return whyTargetIsFull(facts, state, added);
 }
@@ -109,6 +113,6 @@ function whyTargetIsFull(
 }
 
 function taskOf({ reason, brokerId, replacedId }: AddedReplica): Task {
-  if (reason === 'spread' || reason === 'balance') return { reason };
+  if (reason === 'spread' || reason === 'balance' || reason === 'grow') return { reason };
   return { reason, brokerId: reason === 'give-back' ? brokerId : replacedId };
 }

@@ -6,28 +6,26 @@ import type { RepairPlan } from './repair-plan.ts';
 import type { Obstacle } from './repair-words.ts';
 
 /**
- * Replaces the replicas whose broker or directory stays away, the partitions with the fewest copies first. The old
+ * Replaces the replicas that stay unhealthy, the partitions with the fewest copies first. The old
  * replica stays assigned, and eligible if it was, until all of the new ones are in sync.
  */
 export function rebuildReplicas(plan: RepairPlan, brake: Obstacle | undefined): void {
   const { facts } = plan;
-  const isAway = (replica: ReplicaState): boolean => facts.awaySinceMs(replica) !== undefined;
-  const wounded = facts.partitions.filter((state) => state.replicas.some(isAway) && !plan.moves.has(state));
-  for (const state of wounded.sort((left, right) => left.isr.length - right.isr.length))
-    for (const replica of targetReplicas(state)) rebuild(plan, state, replica, brake);
+  const wounded = facts.withGap('health').filter(({ state }) => !plan.moves.has(state));
+  for (const { state, target } of wounded.sort((left, right) => left.state.isr.length - right.state.isr.length))
+    for (const replica of targetReplicas(state))
+      if (target.unhealthyIds.includes(replica.brokerId)) rebuild(plan, state, replica, brake);
 }
 
 function rebuild(plan: RepairPlan, state: PartitionState, replica: ReplicaState, brake: Obstacle | undefined): void {
   const { facts } = plan;
-  const lostAtMs = facts.lostAtMs(replica);
-  if (lostAtMs === undefined) return;
   const fromId = replica.brokerId;
   const task = { reason: 'rebuild', brokerId: fromId } as const;
   const isForeign = isReassigning(state) && ownAdditions(state).length === 0;
   const obstacle = state.leader === NO_LEADER ? 'no-leader' : isForeign ? 'foreign-move' : brake;
-  const dueMs = Math.max(lostAtMs, facts.config.pausedUntilMs);
+  const dueMs = Math.max(facts.lostAtMs(replica), facts.config.pausedUntilMs);
   if (facts.hasCome(dueMs) && !facts.isAboutToStop(fromId)) {
-    const found = obstacle ?? plan.replace(task, state, { fromId });
+    const found = obstacle ?? plan.place(task, state, { fromId });
     if (found !== undefined) plan.held(task, state, found);
   } else if (!obstacle && plan.targets.exist({ state, reason: 'rebuild', brokerIds: targetIdsOf(state), fromId }))
     plan.planned(task, state, facts.hasCome(dueMs) ? 'when the reservation of its stop has ended' : dueMs);

@@ -49,7 +49,7 @@ function relieve(plan: RepairPlan, volume: Volume, brake: Obstacle | undefined):
     const task = { reason: 'relieve', brokerId } as const;
     const request = { state, reason: task.reason, brokerIds: targetIdsOf(state), fromId: brokerId, admits };
     let obstacle: Obstacle | undefined;
-    if (facts.hasCome(dueMs)) obstacle = brake ?? plan.replace(task, state, request);
+    if (facts.hasCome(dueMs)) obstacle = brake ?? plan.place(task, state, request);
     else if (plan.targets.exist(request)) plan.planned(task, state, dueMs);
     else continue;
     if (obstacle === undefined) excessBytes -= replica.bytes;

@@ -1,14 +1,18 @@
 import { type NodeId, present } from '@moldau/base';
 import {
   type ClusterImage,
+  type Gap,
   isActive,
   OFFLINE_DIRECTORY,
   type PartitionState,
+  type PartitionTarget,
+  partitionTargets,
   preferredZones,
   type RepairConfig,
   type ReplicaState,
   targetReplicas,
   topicConfigValue,
+  type WantedFactors,
 } from '@moldau/metadata';
 import type { SpaceReport } from '@moldau/proto';
 import { KEEP_ZONES_CONFIG } from '@moldau/settings';
@@ -22,11 +26,18 @@ const COUNTDOWN_STEPS = 20;
 /** Everything on which a step depends. */
 export interface StepInput extends RepairTurn {
   readonly times: BrokerTimes;
+  readonly factors: WantedFactors;
   /** How full the fullest disk of each broker is. */
   readonly usedPercents: ReadonlyMap<NodeId, number>;
   readonly reports: ReadonlyMap<NodeId, SpaceReport>;
   /** When this controller last saw a replica leave each broker, in Unix ms. */
   readonly leftMs: ReadonlyMap<NodeId, number>;
+}
+
+/** A partition that differs from its target. */
+interface Unmet {
+  readonly state: PartitionState;
+  readonly target: PartitionTarget;
 }
 
 /** Answers the questions of one step, and notes what could change the answers: a time, or reports of space. */
@@ -35,16 +46,19 @@ export class RepairFacts {
   readonly image: ClusterImage;
   readonly config: RepairConfig;
   readonly partitions: readonly PartitionState[];
+  readonly targetOf: (state: PartitionState) => PartitionTarget;
   /** The replicas that each broker has once all moves have ended. */
   readonly replicaCounts: Map<NodeId, number> = new Map();
   /** The earliest time that was asked for and has not come. */
   wakeMs: number = Number.POSITIVE_INFINITY;
   #room: DiskRoom | undefined;
+  #unmet: readonly Unmet[] | undefined;
 
   constructor(input: StepInput) {
     this.input = input;
     this.image = input.image;
     this.config = input.config;
+    this.targetOf = partitionTargets(input.image, input.factors);
     this.partitions = [...input.image.topics.values()].flatMap(({ partitions }) => partitions);
     for (const { replicas, removingReplicas } of this.partitions)
       for (const { brokerId: id } of replicas)
@@ -58,6 +72,14 @@ export class RepairFacts {
 
   get needsSpace(): boolean {
     return this.#room !== undefined;
+  }
+
+  withGap(gap: Gap): Unmet[] {
+    this.#unmet ??= this.partitions.flatMap((state) => {
+      const target = this.targetOf(state);
+      return target.gaps.length > 0 ? { state, target } : [];
+    });
+    return this.#unmet.filter(({ target }) => target.gaps.includes(gap));
   }
 
   hasCome(wallMs: number): boolean {
@@ -82,17 +104,20 @@ export class RepairFacts {
     return reservation !== undefined && reservation.brokerEpoch === this.image.brokers.get(brokerId)?.brokerEpoch;
   }
 
-  /** Returns since when the broker or the directory of the replica is away; undefined if neither is. */
-  awaySinceMs({ brokerId, directoryId }: ReplicaState): number | undefined {
-    if (!this.runs(brokerId)) return this.input.times.awayMs(brokerId);
-    return directoryId === OFFLINE_DIRECTORY ? this.input.times.directoryLostMs(brokerId) : undefined;
+  /** Returns since when a replica is unhealthy. */
+  awaySinceMs({ brokerId, directoryId }: ReplicaState): number {
+    const { times } = this.input;
+    return this.runs(brokerId) && directoryId === OFFLINE_DIRECTORY
+      ? times.directoryLostMs(brokerId)
+      : times.awayMs(brokerId);
   }
 
-  /** Returns from when on the replica counts as lost; undefined if it is not away. */
-  lostAtMs(replica: ReplicaState): number | undefined {
-    const sinceMs = this.awaySinceMs(replica);
-    if (sinceMs === undefined) return undefined;
-    return Math.max(sinceMs + this.config.delayMs, this.input.times.outageEndMs + steadyMs(this.config));
+  /** Returns from when on an unhealthy replica counts as lost. */
+  lostAtMs(replica: ReplicaState): number {
+    return Math.max(
+      this.awaySinceMs(replica) + this.config.delayMs,
+      this.input.times.outageEndMs + steadyMs(this.config),
+    );
   }
 
   steadyAtMs(brokerId: NodeId): number {

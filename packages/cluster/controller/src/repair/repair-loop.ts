@@ -1,5 +1,5 @@
 import { durationText, type Ports, type Timer } from '@moldau/base';
-import { type ClusterImage, configResourceKey, problemOf, type RepairConfig, repairConfig } from '@moldau/metadata';
+import { type ClusterImage, isClusterConfigSet, problemOf, type RepairConfig, repairConfig } from '@moldau/metadata';
 import type { ClusterProblem } from '@moldau/proto';
 import { AUTO_REPAIR } from '@moldau/settings';
 
@@ -34,6 +34,8 @@ export class RepairLoop {
   readonly #onHeld: (problem: ClusterProblem) => void;
   #timer: Timer;
   #problems: readonly ClusterProblem[] = [];
+  /** When each problem was first found, by the monotonic clock. */
+  #foundMs: ReadonlyMap<string, number> = new Map();
 
   /** @param onHeld called when a repair begins to wait for an operator, or a pause begins */
   constructor(
@@ -65,9 +67,14 @@ export class RepairLoop {
     const wallMs = Math.floor(this.#ports.clock.wallMs());
     const mode = !config.isEnabled ? 'off' : wallMs < config.pausedUntilMs ? 'paused' : 'on';
     const turn = (): RepairTurn => ({ image: this.#image(), config, mode, wallMs });
-    const before = new Map(this.#problems.map((each) => [keyOf(each), each.sinceMs]));
+    const [before, nowMs] = [this.#foundMs, this.#ports.clock.nowMs()];
+    const foundMs = (problem: ClusterProblem): number => before.get(keyOf(problem)) ?? nowMs;
     const found = [...this.#parts.flatMap((part) => part.turn(turn())), ...modeProblems(turn())];
-    this.#problems = found.map((each) => ({ ...each, sinceMs: each.sinceMs ?? before.get(keyOf(each)) ?? wallMs }));
+    this.#foundMs = new Map(found.map((each) => [keyOf(each), foundMs(each)]));
+    this.#problems = found.map((each) => ({
+      ...each,
+      sinceMs: each.sinceMs ?? Math.round(wallMs - (nowMs - foundMs(each))),
+    }));
     for (const each of found)
       if ((each.kind === 'repair-held' || each.kind === 'repair-paused') && !before.has(keyOf(each)))
         this.#onHeld(each);
@@ -85,10 +92,7 @@ function modeProblems({ image, config, mode, wallMs }: RepairTurn): ClusterProbl
     const nextStep = `wait ${durationText(config.pausedUntilMs - wallMs)} for the end of the pause, or run \`moldau cluster repair resume\``;
     return [problemOf('repair-paused', { summary, cause: 'it was paused for maintenance', nextStep })];
   }
-  const isDecided = (['cluster', 'founding'] as const).some((type) =>
-    image.configs.get(configResourceKey({ type, name: '' }))?.values.has(AUTO_REPAIR),
-  );
-  if (mode !== 'off' || isDecided || image.brokers.size < 2) return [];
+  if (mode !== 'off' || isClusterConfigSet(image, AUTO_REPAIR) || image.brokers.size < 2) return [];
   const nextStep = `to turn that on, run \`moldau cluster config set ${AUTO_REPAIR}=true\``;
   return [problemOf('repair-off', { summary: 'the cluster does not repair itself', nextStep })];
 }

@@ -46,8 +46,8 @@ export class RepairPlan {
     return [...this.#findings.values()].map(({ problem, topics }) => ({ ...problem, topics: topics.sorted() }));
   }
 
-  /** Plans to move one replica, or notes that it waits for its turn. Returns what prevents both. */
-  replace(
+  /** Plans to move one replica, or without `fromId` to add one, or notes that it waits for its turn. Returns what prevents both. */
+  place(
     task: Task,
     state: PartitionState,
     { fromId, admits = () => true }: Pick<TargetRequest, 'fromId' | 'admits'>,
@@ -55,7 +55,8 @@ export class RepairPlan {
     if (state.isRecoveringFromBucket) return 'restoring';
     const before = this.moves.get(state)?.brokerIds ?? targetIdsOf(state);
     const request = { state, reason: task.reason, brokerIds: before, fromId, admits };
-    const withTarget = (toId: NodeId): NodeId[] => before.map((id) => (id === fromId ? toId : id));
+    const withTarget = (toId: NodeId): NodeId[] =>
+      fromId === undefined ? [...before, toId] : before.map((id) => (id === fromId ? toId : id));
     const minimum = this.#minimumOf(state);
     if (!spansZones(before, minimum)) {
       request.admits = (id) => admits(id) && spansZones(withTarget(id), minimum);

@@ -69,6 +69,7 @@ export interface Task {
 export function taskText({ reason, brokerId }: Task): string {
   return {
     rebuild: `rebuild replicas of broker ${brokerId} on other brokers`,
+    grow: 'add replicas to internal topics',
     spread: 'spread partitions over more zones',
     relieve: `move replicas off the nearly full disk of broker ${brokerId}`,
     'give-back': `give replicas back to broker ${brokerId}`,

@@ -5,7 +5,9 @@ import type { BalancedCluster } from '../balance/balancer.ts';
 import type { DecisionContext } from '../managers/decision.ts';
 import type { BrokerTimes } from './absences.ts';
 import type { BalanceStep } from './balance-step.ts';
+import type { FactorReports } from './factor-reports.ts';
 import type { Copies } from './own-moves.ts';
+import type { StepInput } from './repair-facts.ts';
 import type { RepairPart, RepairTurn } from './repair-loop.ts';
 import { type ReplicaStep, replicaStep } from './replica-step.ts';
 import type { SpaceReports } from './space-reports.ts';
@@ -21,14 +23,18 @@ interface RepairedCluster extends Pick<BalancedCluster, 'write'> {
   readonly context: DecisionContext;
   readonly times: BrokerTimes;
   readonly space: SpaceReports;
+  readonly factors: FactorReports;
 }
 
 /** Runs {@link replicaStep} whenever its input has changed, and writes its batches. */
 export class ReplicaRepair implements RepairPart {
   readonly #ports: Pick<Ports, 'clock' | 'logger'>;
   readonly #cluster: RepairedCluster;
+  /** When a replica last left each broker. All times that this class keeps are those of the monotonic clock. */
   readonly #leftMs = new Map<NodeId, number>();
-  #last: { readonly step: ReplicaStep; readonly inputKey: string; readonly nowMs: number } | undefined;
+  #last:
+    | { readonly step: ReplicaStep; readonly inputKey: string; readonly nowMs: number; readonly wakeMs: number }
+    | undefined;
   #askedMs = 0;
   /** The copies when they last came closer to their end, or were last found stuck. */
   #progress: (Copies & { readonly nowMs: number; readonly isStuck: boolean }) | undefined;
@@ -47,16 +53,17 @@ export class ReplicaRepair implements RepairPart {
   }
 
   turn(turn: RepairTurn): readonly ClusterProblem[] {
-    const inputKey = `${turn.image.offset} ${turn.mode} ${this.#cluster.space.version}`;
+    const factors = this.#cluster.factors.current(turn.image);
+    const inputKey = `${turn.image.offset} ${turn.mode} ${this.#cluster.space.version} ${[...factors.values()]}`;
     if (turn.mode === 'off' && !balanceConfig(turn.image).balancesReplicas) this.end();
-    else if (this.#isDue(inputKey, turn.wallMs)) this.#step(turn, inputKey);
+    else if (this.#isDue(inputKey)) this.#step({ ...turn, factors }, inputKey);
     return [...(this.#last?.step.problems ?? []), ...this.#stuck()];
   }
 
   applied({ partitions }: ClusterDelta): void {
     for (const { before, after } of partitions)
       for (const brokerId of before?.removingReplicas ?? [])
-        if (!hasReplica(after, brokerId)) this.#leftMs.set(brokerId, Math.floor(this.#ports.clock.wallMs()));
+        if (!hasReplica(after, brokerId)) this.#leftMs.set(brokerId, this.#ports.clock.nowMs());
   }
 
   end(): void {
@@ -65,19 +72,20 @@ export class ReplicaRepair implements RepairPart {
     this.#progress = undefined;
   }
 
-  #isDue(inputKey: string, wallMs: number): boolean {
+  #isDue(inputKey: string): boolean {
     if (this.#last === undefined) return true;
-    const { step, nowMs } = this.#last;
+    const { step, nowMs, wakeMs } = this.#last;
     if (this.#ports.clock.nowMs() - nowMs < step.partitionCount * REST_MS_PER_PARTITION) return false;
     // A batch may have been rejected.
-    return inputKey !== this.#last.inputKey || wallMs >= step.wakeMs || step.batches.length > 0;
+    return inputKey !== this.#last.inputKey || this.#ports.clock.nowMs() >= wakeMs || step.batches.length > 0;
   }
 
-  #step(turn: RepairTurn, inputKey: string): void {
+  #step(turn: RepairTurn & Pick<StepInput, 'factors'>, inputKey: string): void {
     const { context, space, times } = this.#cluster;
     const { clock, logger } = this.#ports;
     const [nowMs, reports] = [clock.nowMs(), space.current()];
-    const input = { ...turn, times, reports, usedPercents: space.usedPercents, leftMs: this.#leftMs };
+    const leftMs = new Map([...this.#leftMs].map(([id, atMs]) => [id, turn.wallMs - (nowMs - atMs)]));
+    const input = { ...turn, times, reports, usedPercents: space.usedPercents, leftMs };
     const step = replicaStep(input, context);
     if (!space.isWanted) this.#askedMs = nowMs;
     space.isWanted = step.needsSpace;
@@ -98,7 +106,7 @@ export class ReplicaRepair implements RepairPart {
       this.#progress = { ...copies, nowMs, isStuck: false };
     // Copies that have fallen behind are compared with that, so the report ends soon after they gain again.
     else if (nowMs - before.nowMs >= STUCK_MS) this.#progress = { ...copies, nowMs, isStuck: true };
-    this.#last = { step, inputKey, nowMs };
+    this.#last = { step, inputKey, nowMs, wakeMs: nowMs + (step.wakeMs - turn.wallMs) };
   }
 
   #stuck(): ClusterProblem[] {

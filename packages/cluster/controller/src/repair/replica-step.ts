@@ -14,7 +14,7 @@ import { rebuildReplicas } from './rebuild-replicas.ts';
 import { relieveDisks } from './relieve-disks.ts';
 import { RepairFacts, type StepInput, targetIdsOf } from './repair-facts.ts';
 import { RepairPlan } from './repair-plan.ts';
-import { giveBack, spreadOverZones } from './restore-placement.ts';
+import { addReplicas, giveBack, spreadOverZones } from './restore-placement.ts';
 
 export interface ReplicaStep {
   /** No two change the same partition. */
@@ -38,6 +38,7 @@ export function replicaStep(input: StepInput, context: DecisionContext): Replica
     const brake = brakeOf(input.image);
     copies = followOwnMoves(plan);
     rebuildReplicas(plan, brake);
+    addReplicas(plan, brake);
     spreadOverZones(plan, brake);
     relieveDisks(plan, brake);
     isGivingBack = giveBack(plan, brake);
@@ -55,6 +56,7 @@ function batchesOf(plan: RepairPlan, context: DecisionContext): ReplicaStep['bat
   const { facts, moves } = plan;
   const incarnationIdOf = (state: PartitionState, brokerId: NodeId): string => {
     const { task, brokerIds: after = [] } = present(moves.get(state), 'the move of a partition');
+    if (task.reason === 'grow') return markedIncarnationId({ reason: 'grow', replacedId: 0 }, context.random);
     const before = targetIdsOf(state);
     const at = after.filter((id) => !before.includes(id)).indexOf(brokerId);
     const replacedId = present(before.filter((id) => !after.includes(id))[at], 'a replica that a move replaces');
@@ -70,7 +72,7 @@ function batchesOf(plan: RepairPlan, context: DecisionContext): ReplicaStep['bat
         partition: state.partition,
         replicas: brokerIds && { brokerIds },
       }));
-      const request = { reassignments, allowReplicationFactorChange: false };
+      const request = { reassignments, allowReplicationFactorChange: true };
       const { records, respond } = alterPartitionReassignments(facts.image, request, own);
       const { outcomes } = respond(facts.image.offset);
       for (const [index, { state, task }] of alike.entries())

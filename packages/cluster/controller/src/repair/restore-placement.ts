@@ -1,27 +1,36 @@
-/** The moves that follow an outage and are not urgent: over more zones, and back to a broker that has returned. */
+/** The moves of partitions whose replicas are all in sync: to more replicas, over more zones, and back to a broker. */
 import type { NodeId } from '@moldau/base';
-import {
-  isReassigning,
-  leavesPreferredZone,
-  moveMarkOf,
-  type PartitionState,
-  zonesIn,
-  zonesOf,
-} from '@moldau/metadata';
+import { isReassigning, leavesPreferredZone, type PartitionState, zonesIn, zonesOf } from '@moldau/metadata';
 import { targetIdsOf } from './repair-facts.ts';
 import type { RepairPlan } from './repair-plan.ts';
 import type { Obstacle, Task } from './repair-words.ts';
+
+/** Adds the replicas that partitions lack. It does not wait for new brokers to be steady, because copies are missing. */
+export function addReplicas(plan: RepairPlan, brake: Obstacle | undefined): void {
+  const { facts } = plan;
+  const task = { reason: 'grow' } as const;
+  for (const { state, target } of facts.withGap('replicas')) {
+    if (!isAtRest(plan, state)) continue;
+    if (!facts.hasCome(facts.config.pausedUntilMs)) {
+      plan.planned(task, state, facts.config.pausedUntilMs);
+      continue;
+    }
+    for (let count = state.replicas.length; count < target.replicaCount; count++) {
+      const obstacle = brake ?? plan.place(task, state, { fromId: undefined });
+      if (obstacle !== undefined) plan.held(task, state, obstacle);
+    }
+  }
+}
 
 /** Moves one replica of each partition that could be in more zones. */
 export function spreadOverZones(plan: RepairPlan, brake: Obstacle | undefined): void {
   const { facts, targets } = plan;
   const zoneOf = zonesIn(facts.image);
   const openIds = targets.open.map(({ brokerId }) => brokerId);
-  if (zonesOf([...facts.image.brokers.keys()], zoneOf).length < 2) return;
   const zones = zonesOf(openIds, zoneOf);
   const task = { reason: 'spread' } as const;
   const countOf = (id: NodeId): number => facts.replicaCounts.get(id) ?? 0;
-  for (const state of facts.partitions) {
+  for (const { state } of facts.withGap('zones')) {
     const brokerIds = targetIdsOf(state);
     const own = brokerIds.map(zoneOf);
     // A broker without a rack may be in any zone. The first replica of each zone stays, and so the preferred leader.
@@ -39,12 +48,12 @@ export function spreadOverZones(plan: RepairPlan, brake: Obstacle | undefined): 
 export function giveBack(plan: RepairPlan, brake: Obstacle | undefined): boolean {
   const openIds = new Set(plan.targets.open.map(({ brokerId }) => brokerId));
   let isPending = false;
-  for (const state of plan.facts.partitions) {
-    for (const replica of state.replicas) {
-      const mark = moveMarkOf(replica);
-      if (mark?.reason !== 'rebuild' || !openIds.has(mark.replacedId) || !isAtRest(plan, state)) continue;
-      const task = { reason: 'give-back', brokerId: mark.replacedId } as const;
-      const move = { state, fromId: replica.brokerId, toIds: [mark.replacedId], brake };
+  for (const { state, target } of plan.facts.withGap('home')) {
+    for (const [at, fromId] of targetIdsOf(state).entries()) {
+      const homeId = target.homeIds[at] ?? fromId;
+      if (homeId === fromId || !openIds.has(homeId) || !isAtRest(plan, state)) continue;
+      const task = { reason: 'give-back', brokerId: homeId } as const;
+      const move = { state, fromId, toIds: [homeId], brake };
       if (!isPossible(plan, task, move)) continue;
       // All copies exist, so an obstacle is no problem.
       if (moveWhenSteady(plan, task, move) === undefined) isPending = true;
@@ -72,13 +81,13 @@ function isPossible({ facts, targets }: RepairPlan, { reason }: Task, { state, f
 function moveWhenSteady(plan: RepairPlan, task: Task, { state, fromId, toIds, brake }: CalmMove): Obstacle | undefined {
   const { facts } = plan;
   const dueMs = Math.max(Math.min(...toIds.map((id) => facts.steadyAtMs(id))), facts.config.pausedUntilMs);
-  if (facts.hasCome(dueMs)) return brake ?? plan.replace(task, state, { fromId, admits: (id) => toIds.includes(id) });
+  if (facts.hasCome(dueMs)) return brake ?? plan.place(task, state, { fromId, admits: (id) => toIds.includes(id) });
   plan.planned(task, state, dueMs);
   return undefined;
 }
 
-/** Whether all replicas are in sync and will stay, and none moves. */
+/** Whether all replicas are healthy, are in sync and will stay, and none moves. */
 function isAtRest({ facts, moves }: RepairPlan, state: PartitionState): boolean {
   if (isReassigning(state) || moves.has(state) || state.isr.length < state.replicas.length) return false;
-  return !state.isr.some((id) => facts.isAboutToStop(id));
+  return facts.targetOf(state).unhealthyIds.length === 0 && !state.isr.some((id) => facts.isAboutToStop(id));
 }

@@ -1,7 +1,7 @@
 /**
  * Chooses the broker for a replica. All steps choose here, which keeps them from undoing each other:
  *
- * - No move leaves a partition in fewer zones. Only a rebuild may make it share racks or hosts more.
+ * - No move leaves a partition in fewer zones. Only a new copy may make it share racks or hosts more.
  * - Among equally safe places, a zone that the topic prefers for its leaders comes first.
  * - No move fills a disk up to where it would be relieved, and moves that only even out stay below a relieved disk.
  */
@@ -26,6 +26,7 @@ import type { RepairFacts } from './repair-facts.ts';
 /** How many points below `auto.repair.disk.max.percent` each kind of move leaves the disk of its target. */
 export const MARGINS: Readonly<Record<MoveReason, number>> = {
   rebuild: 5,
+  grow: 5,
   spread: 5,
   relieve: 5,
   'give-back': CALM_MOVE_MARGIN,
@@ -46,7 +47,8 @@ export interface TargetRequest {
   readonly reason: MoveReason;
   /** The planned brokers of the partition, among them `fromId`. */
   readonly brokerIds: readonly NodeId[];
-  readonly fromId: NodeId;
+  /** Undefined if the replica is a further one. */
+  readonly fromId: NodeId | undefined;
   readonly admits?: (brokerId: NodeId) => boolean;
 }
 
@@ -143,14 +145,15 @@ export class Targets {
     if (admitted.length === 0) return 'no-broker';
     if (!this.#facts.keepsZones(state)) return admitted;
     const zoneOf = zonesIn(image);
-    const near = admitted.filter(({ brokerId }) => zoneOf(brokerId) === zoneOf(fromId));
+    const kept = (fromId === undefined ? brokerIds : [fromId]).map(zoneOf);
+    const near = admitted.filter(({ brokerId }) => kept.includes(zoneOf(brokerId)));
     return near.length > 0 ? near : 'kept-zone';
   }
 
   #wellPlaced(request: TargetRequest): readonly Seat[] | NoTarget {
     const { reason, brokerIds, fromId } = request;
     const others = { seats: this.#others(request) };
-    const from = this.#seats.get(fromId);
+    const from = fromId === undefined ? undefined : this.#seats.get(fromId);
     const sharedMax = reason === 'rebuild' || from === undefined ? Number.MAX_VALUE : crowding(others, from, from);
     const apart = this.open.filter(
       (seat) => !brokerIds.includes(seat.brokerId) && crowding(others, seat, seat) <= sharedMax,

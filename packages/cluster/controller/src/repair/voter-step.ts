@@ -97,8 +97,10 @@ function obstacle(
   // A replacement that has removed the voter is always completed.
   if (voter !== undefined) {
     if (hold !== undefined) return { kind, cause: `it has a new directory, and ${hold}`, nextStep: replace };
+    // A time far in the future comes from a clock that was wrong.
     const recent = seat.retired.filter(
-      ({ directoryId, timeMs }) => directoryId !== voter.directoryId && wallMs - timeMs < RECENT_MINUTES * 60_000,
+      ({ directoryId, timeMs }) =>
+        directoryId !== voter.directoryId && Math.abs(wallMs - timeMs) < RECENT_MINUTES * 60_000,
     );
     if (recent.length >= RECENT_MAX) {
       return {

@@ -9,7 +9,13 @@ import { ProblemStarts } from './problem-starts.ts';
 /** Maximum time for which a broker's read waits for an event. */
 const WAIT_MS_MAX = 10_000;
 /** Findings that need no action. */
-const NOTE_KINDS: readonly string[] = ['repair-planned', 'repair-off', 'broker-replaced', 'zone-drained'];
+const NOTE_KINDS: readonly string[] = [
+  'repair-planned',
+  'repair-off',
+  'broker-replaced',
+  'zone-drained',
+  'min-zones-unchosen',
+];
 
 /** When a batch was written, in Unix ms, and why. Only the controller that wrote it knows the cause. */
 export interface BatchOrigin {

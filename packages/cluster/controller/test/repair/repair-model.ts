@@ -28,7 +28,8 @@ export const DELAY_MS = 1_800_000;
 export class RepairModel {
   image: ClusterImage = EMPTY_IMAGE;
   wallMs = 0;
-  readonly times = new Absences();
+  readonly times = new Absences({ nowMs: () => this.wallMs, wallMs: () => this.wallMs });
+  readonly factors = new Map<string, number>();
   /** What other files take on the disk of each broker. */
   readonly otherBytes = new Map<number, number>();
   readonly silentIds = new Set<number>();
@@ -107,14 +108,14 @@ export class RepairModel {
   }
 
   step(): ReplicaStep {
-    const { image, wallMs, times } = this;
+    const { image, wallMs, times, factors } = this;
     const config = repairConfig(image);
     const ids = [...image.brokers.keys()].filter((id) => isActive(image.brokers.get(id)) && !this.silentIds.has(id));
     const mode = !config.isEnabled ? 'off' : wallMs < config.pausedUntilMs ? 'paused' : 'on';
     const usedPercents = new Map(ids.map((id) => [id, this.usedBytes(id)]));
     const reports = new Map(ids.map((id) => [id, this.report(id)]));
     const step = replicaStep(
-      { image, wallMs, times, config, mode, usedPercents, reports, leftMs: new Map() },
+      { image, wallMs, times, factors, config, mode, usedPercents, reports, leftMs: new Map() },
       this.#context,
     );
     for (const { records } of step.batches) this.write(records);

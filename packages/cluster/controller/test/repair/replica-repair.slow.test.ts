@@ -12,7 +12,7 @@ const DELAY_MS = 20_000;
 async function filled(seed: string, ids: readonly number[], recordBytes = 10_000): Promise<GrowingCluster> {
   const cluster = new GrowingCluster(seed);
   await cluster.join(...ids);
-  await cluster.configure({ 'auto.repair.delay.ms': `${DELAY_MS}` });
+  await cluster.configure({ 'auto.repair.delay.ms': `${DELAY_MS}`, 'min.insync.zones': '1' });
   const { scheduler, admin } = cluster;
   await scheduler.settle(admin.createTopics([{ name: 'prices', partitions: PARTITIONS, replicationFactor: 2 }]));
   const producer = cluster.client.producer({ value: string() });

@@ -1,8 +1,15 @@
 import { present, randomInteger, topicPartitionKey } from '@moldau/base';
-import { clusterConfigValue, isReassigning, moveMarkOf, partitionsWithoutReplicas } from '@moldau/metadata';
+import {
+  clusterConfigValue,
+  decodeSnapshot,
+  encodeSnapshot,
+  isReassigning,
+  moveMarkOf,
+  partitionsWithoutReplicas,
+} from '@moldau/metadata';
 import { SimRandom } from '@moldau/sim-host';
 import { describe, expect, test } from 'vitest';
-import { unregisterBroker } from '../../src/managers/brokers.ts';
+import { setDemotion, unregisterBroker } from '../../src/managers/brokers.ts';
 import { electable, partitionChanges } from '../../src/managers/decision.ts';
 import { alterPartitionReassignments } from '../../src/managers/reassignments.ts';
 import { context, demote, registration } from '../images.ts';
@@ -10,8 +17,8 @@ import { DELAY_MS, RepairModel } from './repair-model.ts';
 
 const first = (model: RepairModel) => present(model.partitions[0], 'a partition');
 
-function reassign(model: RepairModel, brokerIds: number[]): RepairModel {
-  const reassignments = [{ topic: 'prices', partition: 0, replicas: { brokerIds } }];
+function reassign(model: RepairModel, brokerIds?: number[]): RepairModel {
+  const reassignments = [{ topic: 'prices', partition: 0, replicas: brokerIds && { brokerIds } }];
   const request = { reassignments, allowReplicationFactorChange: false };
   return model.write(alterPartitionReassignments(model.image, request, context()).records);
 }
@@ -114,6 +121,15 @@ describe('rebuild', () => {
     expect(model.settle()).toBe('13 23');
   });
 
+  test('with a sick link beyond the delay, only the replicas that are out of sync are rebuilt', () => {
+    const model = new RepairModel('---').create('13').stop(3).start(3).create('23', 'synced').wait();
+    const demotion = { part: 'link', evidence: '', peerIds: [1], sinceMs: 0, delayMs: 2_000 } as const;
+    model.write(setDemotion(model.image, 3, demotion));
+    expect(model.step().batches).toEqual([]);
+    model.wait().step();
+    expect(model.placement.split(' ').sort()).toEqual(['12', '23']);
+  });
+
   test('the broker returns during the move: it keeps its replica', () => {
     const model = new RepairModel('---').create('13').stop(3).wait();
     model.step();
@@ -171,6 +187,50 @@ describe('rebuild', () => {
     model.write([{ record: { kind: 'tier', value: { topicId: first(model).topicId, tierId: 'tier' } } }]);
     expect(model.stop(2).wait().settle()).toBe('14 14');
   });
+});
+
+describe('number of replicas', () => {
+  function short(racks: string, placement: string, factor = 3): RepairModel {
+    const model = new RepairModel(racks).create(placement);
+    model.factors.set('prices', factor);
+    return model;
+  }
+
+  test.each([
+    ['--', '1', 3, /^12$/],
+    ['aabc', '1', 3, /^1(34|43)$/],
+    ['----', '1', 1, /^1$/],
+    ['----', '1234', 3, /^1234$/],
+  ])('racks %s, replicas %s and a factor of %i end as %s', (racks, placement, factor, expected) => {
+    const model = short(racks, placement, factor);
+    expect([model.settle(), model.step().problems]).toEqual([expect.stringMatching(expected), []]);
+  });
+
+  test('shards of one unit, and brokers that are cordoned or down, do not raise it', () => {
+    const model = new RepairModel('-----', (id) => (id < 3 ? { unit: 1 } : {})).create('1');
+    model.factors.set('prices', 3);
+    model.set('cordoned.log.dirs', '*', 3).stop(4);
+    expect([model.settle(), model.held()]).toEqual(['15', '']);
+  });
+
+  test('it waits for a pause and for the present replicas', () => {
+    const model = short('---', '12').stop(2).set('auto.repair.paused.until.ms', '1000');
+    expect([model.wait(1_000).settle(), model.start(2).settle()]).toEqual(['12', '123']);
+    expect(short('---', '1').set('auto.repair.paused.until.ms', '1000').settle()).toBe('1');
+  });
+
+  test('a new replica whose broker dies is made on another one', () => {
+    const model = short('----', '12');
+    model.step();
+    const targetId = present(first(model).addingReplicas[0], 'a target');
+    expect(model.stop(targetId).wait(60_000).settle()).toBe(`12${7 - targetId}`);
+  });
+});
+
+test('order: a cancelled reassignment returns to it, also after a change of target and a snapshot', () => {
+  const model = reassign(reassign(new RepairModel('-----').create('123'), [3, 4, 1]), [5, 3, 2]);
+  model.image = decodeSnapshot(encodeSnapshot(model.image));
+  expect([reassign(model).placement, first(model).originOrder]).toEqual(['123', undefined]);
 });
 
 describe('brakes', () => {

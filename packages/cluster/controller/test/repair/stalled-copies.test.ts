@@ -2,6 +2,7 @@ import { repairConfig } from '@moldau/metadata';
 import { type ClusterProblem, HeartbeatRequest } from '@moldau/proto';
 import { SimDisk, SimProcess } from '@moldau/sim-host';
 import { expect, test } from 'vitest';
+import { FactorReports } from '../../src/repair/factor-reports.ts';
 import { ReplicaRepair } from '../../src/repair/replica-repair.ts';
 import { SpaceReports } from '../../src/repair/space-reports.ts';
 import { context } from '../images.ts';
@@ -15,7 +16,13 @@ async function heldAfter(missingBytes: readonly number[]): Promise<readonly Clus
   const model = new RepairModel('---').create('13').stop(3).wait();
   const space = new SpaceReports(ports.clock);
   const write = model.write.bind(model);
-  const repair = new ReplicaRepair(ports, { context: context(), times: model.times, space, write });
+  const repair = new ReplicaRepair(ports, {
+    context: context(),
+    times: model.times,
+    space,
+    factors: new FactorReports(),
+    write,
+  });
   let problems: readonly ClusterProblem[] = [];
   for (const bytes of missingBytes) {
     await world.run(60_000);

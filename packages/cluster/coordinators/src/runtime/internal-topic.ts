@@ -16,7 +16,7 @@ const CREATE_TIMEOUT_MS = 5000;
 export interface InternalTopicDefinition {
   readonly name: string;
   readonly partitions: number;
-  /** Limited to the number of brokers. */
+  /** With fewer brokers the topic begins with fewer replicas, and the repair adds the others. */
   readonly replicationFactor: number;
   readonly configs: ReadonlyMap<string, string>;
 }
@@ -102,8 +102,8 @@ export class InternalTopic {
     const code = errorCodeFromNumber(outcome.errorCode);
     // Another broker may have created the topic at the same time.
     if (code === 'TOPIC_ALREADY_EXISTS') return;
-    // The topic keeps the number of replicas with which it is created. So brokers that are down count too, and only
-    // metadata that is as new as the rejection may lower the number.
+    // Records are acknowledged with the replicas that the topic begins with. So brokers that are down count too, and
+    // only metadata that is as new as the rejection may lower the number.
     const { offset, brokers } = this.image;
     const domains = countDomains([...brokers.values()]);
     const isSmallCluster = offset >= response.metadataOffset && domains > 0 && domains < replicationFactor;

@@ -142,6 +142,11 @@ export function isBrokerConfigSet(image: ClusterImage, brokerId: NodeId, name: s
   return synonyms.some(({ source }) => source !== 'default');
 }
 
+/** Whether somebody has chosen the value of a cluster config, at the founding or later. */
+export function isClusterConfigSet({ configs }: ClusterImage, name: string): boolean {
+  return [CLUSTER_KEY, FOUNDING_KEY].some((key) => configs.get(key)?.values.has(name));
+}
+
 /** Whether the topic itself has a value for the config. */
 export function isTopicConfigSet({ configs }: ClusterImage, topic: string, name: string): boolean {
   return configs.get(configResourceKey({ type: 'topic', name: topic }))?.values.has(name) === true;

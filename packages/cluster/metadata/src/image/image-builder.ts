@@ -421,6 +421,7 @@ export class ImageBuilder {
       isRecoveringFromBucket: record.isRecoveringFromBucket,
       tailRemoval: record.tailRemoval,
       failoverEpoch: record.failoverEpoch,
+      originOrder: record.originOrder,
     });
     changed.add(record.partition);
   }
@@ -429,6 +430,9 @@ export class ImageBuilder {
     const { partitions, changed } = this.#editTopic(change.topicId);
     const before = present(partitions[change.partition], 'the partition of a record');
     const bumped = change.leader !== undefined || change.bumpLeaderEpoch;
+    const addingReplicas = change.addingReplicas?.brokerIds ?? before.addingReplicas;
+    const removingReplicas = change.removingReplicas?.brokerIds ?? before.removingReplicas;
+    const isMoving = addingReplicas.length + removingReplicas.length > 0;
     partitions[change.partition] = {
       topicId: before.topicId,
       partition: before.partition,
@@ -438,11 +442,12 @@ export class ImageBuilder {
       leader: change.leader ?? before.leader,
       leaderEpoch: change.failoverEpoch ?? before.leaderEpoch + (bumped ? 1 : 0),
       partitionEpoch: before.partitionEpoch + 1,
-      addingReplicas: change.addingReplicas?.brokerIds ?? before.addingReplicas,
-      removingReplicas: change.removingReplicas?.brokerIds ?? before.removingReplicas,
+      addingReplicas,
+      removingReplicas,
       isRecoveringFromBucket: change.isRecoveringFromBucket ?? before.isRecoveringFromBucket,
       tailRemoval: tailRemovalAfter(before, change),
       failoverEpoch: change.failoverEpoch ?? before.failoverEpoch,
+      originOrder: isMoving ? (change.originOrder ?? before.originOrder) : undefined,
     };
     changed.add(change.partition);
   }

@@ -7,7 +7,7 @@ import type {
   PartitionId,
   TopicId,
 } from '@moldau/base';
-import type { TailRemoval } from '@moldau/proto';
+import type { BrokerList, TailRemoval } from '@moldau/proto';
 
 /**
  * Directory id of an offline replica: its broker is running but cannot reach the directory, because the disk is full,
@@ -54,6 +54,8 @@ export interface PartitionState {
   readonly addingReplicas: readonly NodeId[];
   /** Brokers whose replicas a reassignment removes when all others are in sync. */
   readonly removingReplicas: readonly NodeId[];
+  /** The order to which a cancelled reassignment returns. Undefined if none is in progress, or it began below level 19. */
+  readonly originOrder: BrokerList | undefined;
   /** Whether the leader must make its log agree with the bucket before it serves. No other replica is in the ISR. */
   readonly isRecoveringFromBucket: boolean;
   /** The latest removal of records by a failback. */

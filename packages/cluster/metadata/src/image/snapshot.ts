@@ -40,7 +40,7 @@ export function* imageToBatches(
 /** Nearly all records are partitions. Their size is bounded without encoding them a second time. */
 function encodedBytesMax(whole: MetadataRecord): number {
   const { record } = whole;
-  if (record?.kind !== 'partition' || record.value.tailRemoval !== undefined)
+  if (record?.kind !== 'partition' || (record.value.tailRemoval ?? record.value.originOrder) !== undefined)
     return MetadataRecord.encode(whole).length;
   let bytes = PARTITION_NUMBERS_BYTES_MAX + record.value.topicId.length;
   if (record.value.failoverEpoch !== undefined) bytes += FAILOVER_EPOCH_BYTES;

@@ -141,6 +141,7 @@ function decide(
     isRecoveringFromBucket,
     tailRemoval,
     failoverEpoch,
+    originOrder: partition.originOrder,
   };
 }
 
@@ -224,6 +225,7 @@ function toRecord(
     isRecoveringFromBucket: undefined,
     tailRemoval: undefined,
     failoverEpoch: undefined,
+    originOrder: undefined,
   };
 }
 

@@ -81,5 +81,16 @@ export function isInTooFewZones(
   { minInsyncZones, zoneOf }: Pick<InSyncMinimum, 'minInsyncZones' | 'zoneOf'>,
   runningZoneCount: number,
 ): boolean {
-  return zonesOf(replicas, zoneOf).length < Math.max(minInsyncZones, Math.min(replicas.length, runningZoneCount));
+  const replicaCount = replicas.length;
+  return zonesOf(replicas, zoneOf).length < wantedZoneCount({ minInsyncZones, replicaCount, runningZoneCount });
+}
+
+/** Returns in how many zones the replicas of a partition should be. */
+export function wantedZoneCount({
+  minInsyncZones,
+  replicaCount,
+  runningZoneCount,
+}: Readonly<Record<'minInsyncZones' | 'replicaCount' | 'runningZoneCount', number>>): number {
+  // A minimum of 1 requires no rack.
+  return Math.max(minInsyncZones > 1 ? minInsyncZones : 0, Math.min(replicaCount, runningZoneCount));
 }

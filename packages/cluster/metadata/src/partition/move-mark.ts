@@ -10,7 +10,7 @@
 import { type NodeId, type Random, randomUuid } from '@moldau/base';
 import type { ReplicaState } from '../image/partition-state.ts';
 
-const LETTERS = { rebuild: 'r', spread: 'z', relieve: 'd', 'give-back': 'g', balance: 'b' } as const;
+const LETTERS = { rebuild: 'r', spread: 'z', relieve: 'd', 'give-back': 'g', balance: 'b', grow: 'n' } as const;
 const MARK_AT = 9;
 const MARK = /^auto-([a-z])([0-9a-z]{6})/;
 
@@ -18,6 +18,7 @@ export type MoveReason = keyof typeof LETTERS;
 
 export interface MoveMark {
   readonly reason: MoveReason;
+  /** 0 for the reason `grow`, which replaces no replica. */
   readonly replacedId: NodeId;
 }
 

@@ -3,11 +3,11 @@
  *
  *     settled ──reassign──> adding and removing ──all remaining replicas are in the ISR──> settled, on the target brokers
  *                               │      └──reassign──> adding and removing others, from the same origin
- *                               └──cancel──> settled, on the brokers of the origin
+ *                               └──cancel──> settled, on the brokers of the origin, in their old order
  *
  * The origin consists of the replicas without the added ones. It is kept until the end: the old replicas serve, and
  * acknowledgements follow the old rules. The reassignment ends in the change that brings the last replica of the target
- * into the ISR, so it needs no state of its own and survives a change of controller.
+ * into the ISR, so all its state is in the partition, and it survives a change of controller.
  */
 import type { ErrorCode, NodeId } from '@moldau/base';
 import { sharedUnitText } from '../failure-domains.ts';
@@ -75,8 +75,11 @@ export function cancelReassignment(partition: PartitionState, minimum: InSyncMin
   if (!isReassigning(partition)) {
     return { ok: false, error: 'NO_REASSIGNMENT_IN_PROGRESS', message: 'No reassignment is in progress.' };
   }
-  const assignment = { replicas: originReplicas(partition), addingReplicas: [], removingReplicas: [] };
-  return ifNothingIsLost(partition, assignment, minimum);
+  const order = partition.originOrder?.brokerIds ?? [];
+  const replicas = originReplicas(partition).toSorted(
+    (left, right) => order.indexOf(left.brokerId) - order.indexOf(right.brokerId),
+  );
+  return ifNothingIsLost(partition, { replicas, addingReplicas: [], removingReplicas: [] }, minimum);
 }
 
 /**

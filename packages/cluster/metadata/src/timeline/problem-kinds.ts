@@ -82,6 +82,7 @@ const WARNINGS = [
   'voter-unreachable',
   'overloaded',
   'under-replicated',
+  'too-few-replicas',
   'unit-in-several-racks',
   'in-too-few-zones',
   'zone-still-leads',
@@ -95,6 +96,7 @@ const WARNINGS = [
   'group-unused',
   'broker-replaced',
   'zone-drained',
+  'min-zones-unchosen',
   'repair-off',
 ] as const;
 const ORDER: readonly string[] = [...ERRORS, ...WARNINGS];

@@ -12,15 +12,13 @@ import {
   type EventKind,
   inSyncMinimum,
   isDemotedIn,
-  isInTooFewZones,
   isReplicaOffline,
   type PartitionProblem,
   type PartitionState,
   partitionProblems,
+  partitionTargets,
   problemOf,
   type Timeline,
-  zonesIn,
-  zonesOf,
 } from '@moldau/metadata';
 import type { ClusterEvent, ClusterProblem, ProblemStart } from '@moldau/proto';
 import type { Subject } from '../timeline/subject.ts';
@@ -93,17 +91,13 @@ export function flappingBrokers({ image, timeline }: Omit<ProblemSources, 'start
 }
 
 function ofZones(image: ClusterImage, subject: Selection): ClusterProblem[] {
-  const running = [...image.brokers.values()].filter(({ fenced }) => !fenced).map(({ brokerId }) => brokerId);
-  const zoneCount = zonesOf(running, zonesIn(image)).length;
+  const targetOf = partitionTargets(image);
   const narrow = new AffectedTopics();
   for (const { name, partitions } of image.topics.values()) {
-    const minimum = inSyncMinimum(image, name);
-    if (minimum.minInsyncZones <= 1 || !subject.includesTopic(name)) continue;
-    for (const { partition, replicas, removingReplicas } of partitions) {
-      const target = replicas.map(({ brokerId }) => brokerId).filter((id) => !removingReplicas.includes(id));
-      if (subject.includesPartition(partition) && isInTooFewZones(target, minimum, zoneCount))
-        narrow.add(name, partition);
-    }
+    if (inSyncMinimum(image, name).minInsyncZones <= 1 || !subject.includesTopic(name)) continue;
+    for (const state of partitions)
+      if (subject.includesPartition(state.partition) && targetOf(state).gaps.includes('zones'))
+        narrow.add(name, state.partition);
   }
   const topics = narrow.sorted();
   const words = {

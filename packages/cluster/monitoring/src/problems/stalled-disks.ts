@@ -36,6 +36,10 @@ export function stalledDiskProblems(
     const unansweredMs = broker.disks.unansweredMs(directory.path) ?? 0;
     const hangs = unansweredMs >= DISK_HANG_MS;
     if (!hangs && topics.length === 0 && image.brokers.get(nodeId)?.demotion?.part === 'disk') return [];
+    const ifLost =
+      broker.directories.online.length > 1
+        ? `give it up with \`moldau broker replace-directory ${nodeId} ${directory.path}\``
+        : 'stop the broker, and replace the disk';
     return problemOf('disk-stalled', {
       ...aboutBroker(nodeId),
       summary: `a disk of broker ${nodeId} stalls`,
@@ -43,7 +47,7 @@ export function stalledDiskProblems(
       ...(hangs && {
         summary: `a disk of broker ${nodeId} hangs`,
         cause: `its data directory ${directory.path} has not answered for ${durationText(unansweredMs)}`,
-        nextStep: `check that disk; a drain waits for it too. If it is lost for good, give it up with \`moldau broker replace-directory ${nodeId} ${directory.path}\``,
+        nextStep: `check that disk; a drain waits for it too. If it is lost for good, ${ifLost}`,
       }),
       isWarning: topics.length === 0,
       topics,

@@ -159,9 +159,11 @@ export interface HeartbeatRequest {
   readonly diskUsedPercent: number;
   /** Present once after a response with `reports_space`. */
   readonly space: SpaceReport | undefined;
+  /** The replication factors that the settings of the broker give to the topics of its coordinators. */
+  readonly internalFactors: readonly TopicFactor[];
 }
 export const HeartbeatRequest: MessageCodec<HeartbeatRequest> = messageCodec<HeartbeatRequest>({
-  empty: () => ({ brokerId: 0, brokerEpoch: 0, sequence: 0, appliedOffset: 0, ready: false, wantsShutdown: false, patienceMs: 0, stalls: undefined, unanswered: false, history: undefined, diskUsedPercent: 0, space: undefined }),
+  empty: () => ({ brokerId: 0, brokerEpoch: 0, sequence: 0, appliedOffset: 0, ready: false, wantsShutdown: false, patienceMs: 0, stalls: undefined, unanswered: false, history: undefined, diskUsedPercent: 0, space: undefined, internalFactors: [] }),
   write(w, m) {
     if (m.brokerId !== 0) w.uint32(8).int32(m.brokerId);
     if (m.brokerEpoch !== 0) int64Write(w.uint32(16), m.brokerEpoch);
@@ -175,6 +177,7 @@ export const HeartbeatRequest: MessageCodec<HeartbeatRequest> = messageCodec<Hea
     if (m.history !== undefined) writeNested(w, 106, MetadataHistory, m.history);
     if (m.diskUsedPercent !== 0) w.uint32(112).uint32(m.diskUsedPercent);
     if (m.space !== undefined) writeNested(w, 122, SpaceReport, m.space);
+    for (const item of m.internalFactors) writeNested(w, 162, TopicFactor, item);
   },
   read(r, end) {
     let brokerId: number = 0;
@@ -189,6 +192,7 @@ export const HeartbeatRequest: MessageCodec<HeartbeatRequest> = messageCodec<Hea
     let history: MetadataHistory | undefined = undefined;
     let diskUsedPercent: number = 0;
     let space: SpaceReport | undefined = undefined;
+    const internalFactors: TopicFactor[] = [];
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -228,11 +232,44 @@ export const HeartbeatRequest: MessageCodec<HeartbeatRequest> = messageCodec<Hea
         case 122:
           space = readNested(r, SpaceReport);
           break;
+        case 162:
+          internalFactors.push(readNested(r, TopicFactor));
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { brokerId, brokerEpoch, sequence, appliedOffset, ready, wantsShutdown, patienceMs, stalls, unanswered, history, diskUsedPercent, space };
+    return { brokerId, brokerEpoch, sequence, appliedOffset, ready, wantsShutdown, patienceMs, stalls, unanswered, history, diskUsedPercent, space, internalFactors };
+  },
+});
+
+export interface TopicFactor {
+  readonly topic: string;
+  readonly replicationFactor: number;
+}
+export const TopicFactor: MessageCodec<TopicFactor> = messageCodec<TopicFactor>({
+  empty: () => ({ topic: '', replicationFactor: 0 }),
+  write(w, m) {
+    if (m.topic !== '') w.uint32(10).string(m.topic);
+    if (m.replicationFactor !== 0) w.uint32(16).uint32(m.replicationFactor);
+  },
+  read(r, end) {
+    let topic: string = '';
+    let replicationFactor: number = 0;
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          topic = r.string();
+          break;
+        case 16:
+          replicationFactor = r.uint32();
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { topic, replicationFactor };
   },
 });
 

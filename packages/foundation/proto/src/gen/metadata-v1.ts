@@ -1077,9 +1077,11 @@ export interface PartitionRecord {
   readonly tailRemoval: TailRemoval | undefined;
   /** The leader epoch in which the partition last took over from the source of a mirror. From level 17 on. */
   readonly failoverEpoch: number | undefined;
+  /** During a reassignment, the brokers from before it in their order. From level 19 on. */
+  readonly originOrder: BrokerList | undefined;
 }
 export const PartitionRecord: MessageCodec<PartitionRecord> = messageCodec<PartitionRecord>({
-  empty: () => ({ topicId: '', partition: 0, replicas: [], isr: [], elr: [], leader: 0, leaderEpoch: 0, partitionEpoch: 0, addingReplicas: [], removingReplicas: [], isRecoveringFromBucket: false, tailRemoval: undefined, failoverEpoch: undefined }),
+  empty: () => ({ topicId: '', partition: 0, replicas: [], isr: [], elr: [], leader: 0, leaderEpoch: 0, partitionEpoch: 0, addingReplicas: [], removingReplicas: [], isRecoveringFromBucket: false, tailRemoval: undefined, failoverEpoch: undefined, originOrder: undefined }),
   write(w, m) {
     if (m.topicId !== '') w.uint32(10).string(m.topicId);
     if (m.partition !== 0) w.uint32(16).int32(m.partition);
@@ -1110,6 +1112,7 @@ export const PartitionRecord: MessageCodec<PartitionRecord> = messageCodec<Parti
     if (m.isRecoveringFromBucket !== false) w.uint32(88).bool(m.isRecoveringFromBucket);
     if (m.tailRemoval !== undefined) writeNested(w, 98, TailRemoval, m.tailRemoval);
     if (m.failoverEpoch !== undefined) w.uint32(120).int32(m.failoverEpoch);
+    if (m.originOrder !== undefined) writeNested(w, 130, BrokerList, m.originOrder);
   },
   read(r, end) {
     let topicId: string = '';
@@ -1125,6 +1128,7 @@ export const PartitionRecord: MessageCodec<PartitionRecord> = messageCodec<Parti
     let isRecoveringFromBucket: boolean = false;
     let tailRemoval: TailRemoval | undefined = undefined;
     let failoverEpoch: number | undefined = undefined;
+    let originOrder: BrokerList | undefined = undefined;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -1179,11 +1183,14 @@ export const PartitionRecord: MessageCodec<PartitionRecord> = messageCodec<Parti
         case 120:
           failoverEpoch = r.int32();
           break;
+        case 130:
+          originOrder = readNested(r, BrokerList);
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { topicId, partition, replicas, isr, elr, leader, leaderEpoch, partitionEpoch, addingReplicas, removingReplicas, isRecoveringFromBucket, tailRemoval, failoverEpoch };
+    return { topicId, partition, replicas, isr, elr, leader, leaderEpoch, partitionEpoch, addingReplicas, removingReplicas, isRecoveringFromBucket, tailRemoval, failoverEpoch, originOrder };
   },
 });
 
@@ -1290,9 +1297,11 @@ export interface PartitionChangeRecord {
   readonly tailRemoval: TailRemoval | undefined;
   /** The partition takes over from the source of a mirror, and its leader epoch rises to this one. From level 17 on. */
   readonly failoverEpoch: number | undefined;
+  /** A reassignment begins. The order is kept until it ends. From level 19 on. */
+  readonly originOrder: BrokerList | undefined;
 }
 export const PartitionChangeRecord: MessageCodec<PartitionChangeRecord> = messageCodec<PartitionChangeRecord>({
-  empty: () => ({ topicId: '', partition: 0, isr: undefined, elr: undefined, leader: undefined, replicas: undefined, bumpLeaderEpoch: false, moved: undefined, addingReplicas: undefined, removingReplicas: undefined, isRecoveringFromBucket: undefined, tailRemoval: undefined, failoverEpoch: undefined }),
+  empty: () => ({ topicId: '', partition: 0, isr: undefined, elr: undefined, leader: undefined, replicas: undefined, bumpLeaderEpoch: false, moved: undefined, addingReplicas: undefined, removingReplicas: undefined, isRecoveringFromBucket: undefined, tailRemoval: undefined, failoverEpoch: undefined, originOrder: undefined }),
   write(w, m) {
     if (m.topicId !== '') w.uint32(10).string(m.topicId);
     if (m.partition !== 0) w.uint32(16).int32(m.partition);
@@ -1307,6 +1316,7 @@ export const PartitionChangeRecord: MessageCodec<PartitionChangeRecord> = messag
     if (m.isRecoveringFromBucket !== undefined) w.uint32(88).bool(m.isRecoveringFromBucket);
     if (m.tailRemoval !== undefined) writeNested(w, 98, TailRemoval, m.tailRemoval);
     if (m.failoverEpoch !== undefined) w.uint32(120).int32(m.failoverEpoch);
+    if (m.originOrder !== undefined) writeNested(w, 130, BrokerList, m.originOrder);
   },
   read(r, end) {
     let topicId: string = '';
@@ -1322,6 +1332,7 @@ export const PartitionChangeRecord: MessageCodec<PartitionChangeRecord> = messag
     let isRecoveringFromBucket: boolean | undefined = undefined;
     let tailRemoval: TailRemoval | undefined = undefined;
     let failoverEpoch: number | undefined = undefined;
+    let originOrder: BrokerList | undefined = undefined;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -1364,11 +1375,14 @@ export const PartitionChangeRecord: MessageCodec<PartitionChangeRecord> = messag
         case 120:
           failoverEpoch = r.int32();
           break;
+        case 130:
+          originOrder = readNested(r, BrokerList);
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { topicId, partition, isr, elr, leader, replicas, bumpLeaderEpoch, moved, addingReplicas, removingReplicas, isRecoveringFromBucket, tailRemoval, failoverEpoch };
+    return { topicId, partition, isr, elr, leader, replicas, bumpLeaderEpoch, moved, addingReplicas, removingReplicas, isRecoveringFromBucket, tailRemoval, failoverEpoch, originOrder };
   },
 });
 

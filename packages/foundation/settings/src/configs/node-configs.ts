@@ -310,7 +310,7 @@ const GROUPS: readonly ConfigDefinition[] = [
     'offsets.topic.replication.factor',
     short(1, 16),
     '3',
-    'Maximum number of replicas of __consumer_offsets when it is created; fewer if there are fewer brokers.',
+    'Replicas of __consumer_offsets. With fewer brokers it begins with fewer, and the repair adds the others.',
   ),
   ofNode(
     'offsets.topic.segment.bytes',
@@ -344,7 +344,7 @@ const TRANSACTIONS: readonly ConfigDefinition[] = [
     'transaction.state.log.replication.factor',
     short(1, 16),
     '3',
-    'Maximum number of replicas of __transaction_state when it is created; fewer if there are fewer brokers.',
+    'Replicas of __transaction_state. With fewer brokers it begins with fewer, and the repair adds the others.',
   ),
   ofNode(
     'transaction.state.log.min.isr',
@@ -395,7 +395,7 @@ const SHARE_GROUPS: readonly ConfigDefinition[] = [
     'share.coordinator.state.topic.replication.factor',
     int(1, 16),
     '3',
-    'Maximum number of replicas of __share_group_state when it is created; fewer if there are fewer brokers.',
+    'Replicas of __share_group_state. With fewer brokers it begins with fewer, and the repair adds the others.',
   ),
   ofNode(
     'share.coordinator.state.topic.segment.bytes',

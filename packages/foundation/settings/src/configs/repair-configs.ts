@@ -13,13 +13,13 @@ export const REPAIR_CONFIGS: readonly ConfigDefinition[] = [
     AUTO_REPAIR,
     { kind: 'boolean' },
     'false',
-    'Whether the controller restores the vote of an emptied controller, rebuilds lost replicas, spreads partitions over the zones, and relieves full disks. A new cluster is founded with true.',
+    'Whether the controller restores the vote of an emptied controller, rebuilds lost replicas, adds replicas to internal topics, spreads partitions over the zones, and relieves full disks. A new cluster is founded with true.',
   ),
   ofCluster(
     'auto.repair.delay.ms',
     long(1_000),
     '1800000',
-    'How long a broker or a data directory may be away, in ms, before its replicas are rebuilt on other brokers.',
+    'How long a broker or a data directory may be away, or a broker demoted, in ms, before its replicas are rebuilt on other brokers.',
   ),
   ofCluster(
     REPAIR_RATE,

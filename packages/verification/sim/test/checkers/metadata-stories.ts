@@ -42,6 +42,7 @@ const change = (of: { readonly leader?: number; readonly isr?: readonly number[]
       isRecoveringFromBucket: undefined,
       tailRemoval: undefined,
       failoverEpoch: undefined,
+      originOrder: undefined,
     },
   },
 });

@@ -68,6 +68,7 @@ export function partition(options: Partial<PartitionState> = {}): PartitionState
     isRecoveringFromBucket: false,
     tailRemoval: undefined,
     failoverEpoch: undefined,
+    originOrder: undefined,
     ...options,
   };
 }

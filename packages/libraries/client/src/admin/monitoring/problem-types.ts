@@ -19,6 +19,8 @@ export type ClusterProblemKind =
   | 'repair-running'
   | 'repair-planned'
   | 'repair-off'
+  | 'too-few-replicas'
+  | 'min-zones-unchosen'
   | 'stray-replicas'
   | 'broker-out-of-touch'
   | 'disk-offline'

@@ -152,6 +152,7 @@ export async function healthChecks(
     ...stallChecks(diagnosis instanceof Error ? diagnosis : diagnosis.problems),
     ...partitionChecks(topics),
     ...zoneChecks(zoneFindings(brokers, topics)),
+    ...(diagnosis instanceof Error ? [] : targetChecks(diagnosis)),
   ];
 }
 
@@ -215,6 +216,15 @@ function stallChecks(problems: Diagnosis['problems'] | MoldauError): readonly Ch
   return details.length === 0 ? [] : [{ check, ok: false, detail: details.join('; ') }];
 }
 
+/** Returns a failed check for each target of the controller that is not met, or that nobody has chosen. */
+function targetChecks({ problems, notes }: Diagnosis): readonly Check[] {
+  return [...problems, ...notes].flatMap(({ kind, summary, topics, nextStep }) => {
+    if (kind !== 'too-few-replicas' && kind !== 'min-zones-unchosen') return [];
+    const subject = [summary, topics.map(({ topic }) => topic).join(',')].filter(Boolean).join(': ');
+    return { check: kind, ok: false, detail: `${subject}; ${nextStep}` };
+  });
+}
+
 function quorumCheck(quorum: QuorumDescription): Check {
   const { leaderId, voters } = quorum;
   const silent = silentVoters(quorum);
@@ -266,7 +276,7 @@ async function directoryCheck(context: Context, brokers: readonly BrokerDescript
         const directories = await admin.describeLogDirs(brokerId, { ...context.call, timeoutMs });
         const unusable = directories.filter((each) => each.problem !== '' || hangs(each));
         onlineCount += directories.length - unusable.length;
-        return unusable.map((each) => problemOf(brokerId, each));
+        return unusable.map((each) => problemOf(brokerId, each, { isOnly: directories.length === 1 }));
       } catch (error) {
         const explained = explain(error);
         if (explained === undefined || explained.exitCode === EXIT.interrupted) throw error;
@@ -283,10 +293,12 @@ async function directoryCheck(context: Context, brokers: readonly BrokerDescript
   return { check: 'data-directories', ok: isWell, detail: isWell ? `${onlineCount} online` : details.join('; ') };
 }
 
-function problemOf(brokerId: number, directory: LogDirDescription): string {
+function problemOf(brokerId: number, directory: LogDirDescription, { isOnly }: { readonly isOnly: boolean }): string {
   const name = nameOf(directory);
-  const command = `npx moldau broker replace-directory ${brokerId} ${name}`;
-  return `broker ${brokerId} cannot use ${name} (${directory.problem || stallOf(directory)}); if it is lost for good: ${command}`;
+  const step = isOnly
+    ? 'stop the broker, and replace the disk'
+    : `npx moldau broker replace-directory ${brokerId} ${name}`;
+  return `broker ${brokerId} cannot use ${name} (${directory.problem || stallOf(directory)}); if it is lost for good: ${step}`;
 }
 
 function partitionChecks(topics: readonly TopicDescription[]): readonly Check[] {
