@@ -62,7 +62,7 @@ const RELEASES: Readonly<Record<string, Release>> = {
   'a site': siteRelease('west', {
     networkPolicy: { enabled: true },
     mirrors: [{ name: 'far', replicas: 2 }],
-    provisioning: { topics: [{ name: 'orders', replicationFactor: 4 }] },
+    provisioning: { config: { 'min.insync.zones': 2 }, topics: [{ name: 'orders', replicationFactor: 4 }] },
   }),
   'a gateway': { values: { external: { ...GATEWAY, tlsSecret: 'public' }, zones: { minimum: 3 } } },
 };
