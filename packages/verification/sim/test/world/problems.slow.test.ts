@@ -21,8 +21,8 @@ const ALL_WELL = { problems: [], unchecked: [] };
 
 class ProblemWorld extends GroupWorld {
   /** @param speed how many times faster than by default the rules run */
-  static async open(speed: number, protocol: GroupProtocolName = 'classic'): Promise<ProblemWorld> {
-    const world = new ProblemWorld(1, protocol, { ...CALM, seriesStepMs: 10_000 / speed });
+  static async open(speed: number, protocol: GroupProtocolName = 'classic', logDirectories = 1): Promise<ProblemWorld> {
+    const world = new ProblemWorld(1, protocol, { ...CALM, logDirectories, seriesStepMs: 10_000 / speed });
     await world.open(2);
     const wait = {
       type: 'cluster',
@@ -288,26 +288,32 @@ test('problems: rolling restarts leave none, but three crashes and a silent cont
   expect(await world.told()).toEqual(['broker-flapping 2']);
 });
 
-test('problems: a demoted broker is named with its sick part, and no healthy one is blamed', async () => {
-  const world = await ProblemWorld.open(10);
-  world.produce(100);
-  const heal = world.broker(2).disk.hang({ path: '/broker/log-1' });
-  await world.run(4_000);
-  const { problems } = await world.diagnose();
-  expect(problems[0]).toMatchObject({ kind: 'broker-demoted', cause: expect.stringContaining('/broker/log-1') });
-  expect(new Set(problems.flatMap(({ nodeIds }) => nodeIds))).toEqual(new Set([2]));
-  const { brokers } = await world.asAdmin((client) => client.admin().describeCluster());
-  expect(brokers.map(({ demotedFor }) => demotedFor)).toEqual([undefined, problems[0]?.cause, undefined]);
-  expect(await world.scraped()).toEqual(['broker-demoted 2']);
-  await world.run(8_000);
-  expect((await world.diagnose()).problems.find(({ kind }) => kind === 'disk-stalled')).toMatchObject({
-    cause: expect.stringMatching(/has not answered for 1\d s/),
-    nextStep: expect.stringContaining('replace-directory 2 /broker/log-1'),
-  });
-  heal();
-  await world.until(() => livenessProblems(world.world).length === 0, 'a whole cluster');
-  expect(await world.told()).toEqual([]);
-});
+test.each([
+  [1, 'stop the broker, and replace the disk'],
+  [2, 'replace-directory 2 /broker/log-1'],
+])(
+  'problems: a demoted broker with %i disks is named with its sick part, and no healthy one is blamed',
+  async (disks, advice) => {
+    const world = await ProblemWorld.open(10, 'classic', disks);
+    world.produce(100);
+    const heal = world.broker(2).disk.hang({ path: '/broker/log-1' });
+    await world.run(4_000);
+    const { problems } = await world.diagnose();
+    expect(problems[0]).toMatchObject({ kind: 'broker-demoted', cause: expect.stringContaining('/broker/log-1') });
+    expect(new Set(problems.flatMap(({ nodeIds }) => nodeIds))).toEqual(new Set([2]));
+    const { brokers } = await world.asAdmin((client) => client.admin().describeCluster());
+    expect(brokers.map(({ demotedFor }) => demotedFor)).toEqual([undefined, problems[0]?.cause, undefined]);
+    expect(await world.scraped()).toEqual(['broker-demoted 2']);
+    await world.run(8_000);
+    expect((await world.diagnose()).problems.find(({ kind }) => kind === 'disk-stalled')).toMatchObject({
+      cause: expect.stringMatching(/has not answered for 1\d s/),
+      nextStep: expect.stringContaining(advice),
+    });
+    heal();
+    await world.until(() => livenessProblems(world.world).length === 0, 'a whole cluster');
+    expect(await world.told()).toEqual([]);
+  },
+);
 
 test.each<[string, number[], Record<string, string>]>([
   ['most disks hang', [1, 2], {}],
