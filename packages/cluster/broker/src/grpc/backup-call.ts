@@ -6,7 +6,6 @@ import type { Access } from '../access/authorization/access.ts';
 import type { Action, ClusterAction } from '../access/authorization/permissions.ts';
 import { changeMetadata } from '../controller-link/controller-requests.ts';
 import { withAudit } from '../requests/forwarding/forward.ts';
-import { checkCurrent } from '../requests/leadership.ts';
 import type { Services } from '../requests/services.ts';
 import { chargeMutations } from './forwarded-requests.ts';
 
@@ -47,14 +46,12 @@ export class BackupCall {
    * backups of a cluster without any must not do.
    */
   hasStorageCoordinator(): boolean {
-    checkCurrent(this.#requests.isCurrent);
     const image = this.#requests.image();
     return image.storeId !== '' && topicByName(image, TIER_STATE_TOPIC) !== undefined;
   }
 
   /** Nor must a call that is sure to fail. */
   needsStore(consequence: string): void {
-    checkCurrent(this.#requests.isCurrent);
     if (this.#requests.image().storeId === '')
       throw new RequestError('INVALID_REQUEST', `This cluster has no tiered topics. ${consequence}`);
   }

@@ -25,7 +25,6 @@ export function declarationHandlers(services: Services, share: Queues): RpcHandl
       checkCount(topics.length, ITEMS_PER_MESSAGE_MAX, 'topics');
       const access = authorizer.admit(call);
       for (const topic of topics) enforce(access.rejection('describeTopicConfigs', topic));
-      checkMetadata(services);
       const of = (topic: string) => queueRecordsOf(observer.image, topic).map((record) => ({ topic, record }));
       return Promise.resolve({ declarations: [...new Set(topics)].flatMap(of) });
     }),
@@ -37,7 +36,6 @@ export function declarationHandlers(services: Services, share: Queues): RpcHandl
       const [access, image] = [authorizer.admit(call), observer.image];
       const isListed = declaredQueue(image, declaration.topic, name) !== undefined;
       authorize(access, image, { ...declaration, isListed });
-      checkMetadata(services);
       const topic = topicByName(image, declaration.topic);
       if (topic === undefined) {
         const message = `there is no topic ${shortened(declaration.topic)}: create it before its queue`;
@@ -86,10 +84,4 @@ function authorize(
           deadLetterTopicRejection(access, image, rules?.deadLetterTopic ?? ''))
       : access.clusterRejection('writeMirrored'),
   );
-}
-
-/** @throws RequestError */
-function checkMetadata({ requests }: Services): void {
-  if (!requests.isCurrent())
-    throw new RequestError('LEADER_NOT_AVAILABLE', 'this broker has no current metadata yet; try again');
 }

@@ -13,7 +13,7 @@ import {
 import { ApiService, BrokerInfo, ControllerService, MetadataResponse, PartitionInfo, TopicInfo } from '@moldau/proto';
 import type { Access } from '../access/authorization/access.ts';
 import { askController } from '../controller-link/controller-requests.ts';
-import { checkCurrent, checkHasMetadata } from '../requests/leadership.ts';
+import { checkCurrent } from '../requests/leadership.ts';
 import { Repeats } from '../requests/limits/repeats.ts';
 import { exportUsers } from '../requests/mirrors/user-copies.ts';
 import { checkAccess, listAcls } from '../requests/security/acls.ts';
@@ -37,9 +37,10 @@ export function metadataHandlers(services: Services): RpcHandler[] {
         const message = `this broker has applied metadata up to ${observer.image.offset}, not ${minMetadataOffset}`;
         throw new RequestError('REQUEST_TIMED_OUT', `${message}; try again, or use another broker`);
       }
-      if (!brokersOnly) checkCurrent(requests.isCurrent);
       const { image } = observer;
-      checkHasMetadata(image);
+      // A client begins with the list of brokers, also one that asks why there is no quorum. A broker with a new disk has
+      // no cluster id yet, and would be taken for a broker of another cluster.
+      checkCurrent(() => requests.isCurrent() || (brokersOnly && image.clusterId !== ''));
       return MetadataResponse.create({
         metadataOffset: image.offset,
         clusterId: image.clusterId,
@@ -53,12 +54,10 @@ export function metadataHandlers(services: Services): RpcHandler[] {
       });
     }),
     unaryHandler(ApiService.describeClientQuotas, (request, call) => {
-      checkCurrent(requests.isCurrent);
       return Promise.resolve({ entries: describeClientQuotas(observer.image, authorizer.admit(call), request) });
     }),
     unaryHandler(ApiService.exportUsers, (request, call) => Promise.resolve(exportUsers(services, call, request))),
     unaryHandler(ApiService.describeScramCredentials, ({ users }, call) => {
-      checkCurrent(requests.isCurrent);
       const { image } = observer;
       const described = describeScramCredentials(image, authorizer.admit(call), users);
       const hasLists = users.length === 0 && allowsDeclaredUsers(image.features);

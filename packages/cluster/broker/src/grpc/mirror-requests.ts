@@ -1,7 +1,7 @@
 import { errorNumber, RequestError, type RpcHandler, type UnaryMethod, unaryHandler } from '@moldau/base';
 import { MirrorApiService, type MirroredPartition, MirroredResult } from '@moldau/proto';
 import type { Access } from '../access/authorization/access.ts';
-import { checkCurrent, leaderInstead } from '../requests/leadership.ts';
+import { leaderInstead } from '../requests/leadership.ts';
 import { alterMirror, describeMirror } from '../requests/mirrors/mirror-records.ts';
 import { appendMirrored, describeMirrored, promoteMirrored } from '../requests/mirrors/mirrored-partitions.ts';
 import { describeTakeovers } from '../requests/mirrors/takeovers.ts';
@@ -30,7 +30,6 @@ export function mirrorHandlers(services: Services): RpcHandler[] {
   return [
     unaryHandler(MirrorApiService.describeTakeovers, (request, call) => {
       const access = authorizer.admit(call);
-      checkCurrent(context.isCurrent);
       return Promise.resolve(describeTakeovers(context.image(), access, request));
     }),
     unaryHandler(MirrorApiService.describeMirror, (request, call) =>

@@ -1,14 +1,13 @@
 import { enforce, type RpcHandler, unaryHandler } from '@moldau/base';
 import { topicUndeleteMs } from '@moldau/metadata';
 import { ApiService, type StoredPartition } from '@moldau/proto';
-import { checkCurrent, isLedHere, type LedPartition } from '../requests/leadership.ts';
+import { isLedHere, type LedPartition } from '../requests/leadership.ts';
 import type { Services } from '../requests/services.ts';
 
 /** Answers from memory, so also during an outage of the bucket. */
 export function storageHandler({ authorizer, requests }: Services): RpcHandler {
   return unaryHandler(ApiService.describeStorage, async ({ topics }, call) => {
     enforce(authorizer.admit(call).clusterRejection('describeStorage'));
-    checkCurrent(requests.isCurrent);
     const image = requests.image();
     const asked = new Set(topics);
     const tiered = [...image.topics.values()].filter(

@@ -1,6 +1,5 @@
 import { RequestError } from '@moldau/base';
 import { ZERO_UUID } from '@moldau/kafka-protocol';
-import { checkHasMetadata } from '../requests/leadership.ts';
 import type { KafkaContext } from './kafka-context.ts';
 
 /** Name of the listener that controllers use for each other and for brokers. */
@@ -13,11 +12,9 @@ interface NamedVoter {
   readonly voterDirectoryId: string;
 }
 
-/** Checks a request about a voter, independently of the state of the quorum. @throws RequestError */
+/** Checks a request about a voter, independently of the state of the quorum. */
 export function voterProblem({ requests }: KafkaContext, voter: NamedVoter): RequestError | undefined {
-  const image = requests.image();
-  checkHasMetadata(image);
-  const { clusterId } = image;
+  const { clusterId } = requests.image();
   if (voter.clusterId !== null && voter.clusterId !== clusterId) {
     const message = `This is cluster ${clusterId}, not ${voter.clusterId}. Send the request to a broker of that cluster.`;
     return new RequestError('INCONSISTENT_CLUSTER_ID', message);

@@ -24,6 +24,9 @@ export function applyMetadata(
   parts.releases.applied(delta, parts.observer.writtenMs);
   if (delta.credentials.length + delta.tokens.length > 0) parts.authentication.openLogins.review();
   for (const { brokerId, before, after } of delta.brokers) {
+    // Also this broker, and also while it starts: its clients may still know the leaders from before the restart.
+    const wasServing = before?.fenced === false && !before.shuttingDown;
+    if (wasServing && after?.fenced === true) departures.fenced(brokerId);
     if (brokerId === config.nodeId) {
       if (
         before?.brokerEpoch === parts.registration.brokerEpoch &&
@@ -35,8 +38,6 @@ export function applyMetadata(
       continue;
     }
     if (before?.grpcAddress !== after?.grpcAddress) client.reconnect(brokerId);
-    const wasServing = before?.fenced === false && !before.shuttingDown;
-    if (wasServing && after?.fenced === true && activation.isActive) departures.fenced(brokerId);
     if (after?.fenced !== false) {
       client.fenced(brokerId);
       coordinators.fenced(brokerId);

@@ -1,11 +1,15 @@
+// A broker that starts has only the metadata that it has stored. It refuses the requests of clients until the controller
+// has confirmed that, except those that are listed here. So a new kind of request cannot tell old state.
+//
 // A new broker listens before it can serve, and a coordinator is named before it has loaded its new partition. Requests
 // wait in both cases, because not every client repeats every request. Each wait is limited, and the request then gets
 // its usual error. Once a broker has come that far, nothing waits here again.
 import { anonymousCaller, type Ports, type RpcHandler, sleep } from '@moldau/base';
 import { OFFSETS_TOPIC, SHARE_STATE_TOPIC, TRANSACTIONS_TOPIC } from '@moldau/coordinators';
 import { topicByName } from '@moldau/metadata';
-import type { Coverage } from '@moldau/proto';
+import { ApiService, type Coverage } from '@moldau/proto';
 import type { KafkaHandler } from '../kafka/kafka-handler.ts';
+import { checkCurrent } from '../requests/leadership.ts';
 import type { BrokerParts } from './broker-parts.ts';
 
 /** Below the timeouts of clients, and of the calls between brokers. */
@@ -31,15 +35,29 @@ const COORDINATED = {
 /** Their handlers act on the connection or its bytes at once. Clients send other requests before them. */
 const NEVER_HELD = ['Produce', 'Fetch', 'ShareFetch', 'ShareAcknowledge', 'SaslHandshake', 'SaslAuthenticate'];
 
+/** The requests that a broker answers without current metadata. */
+// biome-ignore format: lists of names
+const ANSWERED_AT_START: ReadonlySet<string> = new Set([
+  // A connection begins with these.
+  'ApiVersions', 'DescribeProxyTrust',
+  // The broker leads and coordinates nothing yet. It says so, and names no other leader.
+  ...NEVER_HELD, 'ListOffsets', 'OffsetForLeaderEpoch', ...Object.values(COORDINATED).flat(),
+  // Operators find out with these why a broker does not start. They tell its own state, or the controllers answer them.
+  'DescribeProblems', 'DescribeEvents', 'DescribeConfigs', 'DescribeLogDirs', 'ReplaceLogDir', 'DescribeQuorum',
+  'DescribeFeatures', 'MayStop', 'AddVoter', 'RemoveVoter',
+]);
+
 /** `absent`: what a request needs may be on its way, or may not exist. `preparing`: it is on its way. */
 type Readiness = 'absent' | 'preparing' | 'ready';
 
 /** Wraps the handlers of both protocols. */
 export class FirstRequests {
+  readonly #isCurrent: () => boolean;
   readonly #start: Gate;
   readonly #byRequest = new Map<string, Gate>();
 
   constructor({ config, coordinators, lease, observer, ports }: BrokerParts, isCurrent: () => boolean) {
+    this.#isCurrent = isCurrent;
     const newUntilMs = observer.image.offset === 0 ? ports.clock.nowMs() + WAIT_MS_MAX : -Infinity;
     this.#start = new Gate(ports, () =>
       (isCurrent() && !lease.fenced) || ports.clock.nowMs() >= newUntilMs ? 'ready' : 'preparing',
@@ -64,20 +82,28 @@ export class FirstRequests {
     const { path } = handler.method;
     const name = path.slice(path.lastIndexOf('/') + 1);
     if ('open' in handler || (anonymousCaller(path).isNode && !this.#byRequest.has(name))) return handler;
+    // The handler of Metadata answers a part of it.
+    const needsMetadata = !ANSWERED_AT_START.has(name) && path !== ApiService.metadata.path;
+    const handle: typeof handler.handle = (request, call) => {
+      if (needsMetadata) checkCurrent(this.#isCurrent);
+      return handler.handle(request, call);
+    };
     return {
       ...handler,
-      handle: (request, call) =>
-        this.#wait(name, request)?.then(() => handler.handle(request, call)) ?? handler.handle(request, call),
+      handle: (request, call) => this.#wait(name, request)?.then(() => handle(request, call)) ?? handle(request, call),
     };
   }
 
   kafka(handler: KafkaHandler): KafkaHandler {
     const { name } = handler.api;
     if (NEVER_HELD.includes(name)) return handler;
+    const serve: KafkaHandler['serve'] = (request, call) => {
+      if (!ANSWERED_AT_START.has(name)) checkCurrent(this.#isCurrent);
+      return handler.serve(request, call);
+    };
     return {
       ...handler,
-      serve: (request, call) =>
-        this.#wait(name, request)?.then(() => handler.serve(request, call)) ?? handler.serve(request, call),
+      serve: (request, call) => this.#wait(name, request)?.then(() => serve(request, call)) ?? serve(request, call),
     };
   }
 

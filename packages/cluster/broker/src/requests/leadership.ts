@@ -1,5 +1,5 @@
 import { type ErrorCode, type PartitionId, RequestError, type TopicId } from '@moldau/base';
-import { brokersText, type ClusterImage, partitionOf, topicById } from '@moldau/metadata';
+import { brokersText, partitionOf, topicById } from '@moldau/metadata';
 import { CurrentLeader } from '@moldau/proto';
 import type { Partition } from '../partitions/partition.ts';
 import type { PartitionLeader } from '../partitions/partition-leader.ts';
@@ -28,45 +28,25 @@ const NO_METADATA_MESSAGE =
   'this broker has not heard from the controllers since it started; try again, or use another broker';
 
 /**
- * Checks the metadata before it is described: clients regard what is missing as deleted, and mirrors copy old values. A
+ * Refuses a request while the broker has only the metadata that it has stored. The code says that nothing was done. A
  * Kafka handler that does not catch the error closes the connection. Java's admin client then asks another broker, which
  * it does after few error codes. @throws RequestError
  */
 export function checkCurrent(isCurrent: () => boolean): void {
-  if (!isCurrent()) throw new RequestError('REQUEST_TIMED_OUT', NO_METADATA_MESSAGE);
+  if (!isCurrent()) throw new RequestError('NOT_LEADER_OR_FOLLOWER', NO_METADATA_MESSAGE);
 }
 
 /**
- * Checks the metadata before a response with the id of the cluster. A broker with a new disk has none at first, and
- * clients would take it for a broker of another cluster. @throws RequestError
+ * Returns the error for a request to the leader of a topic that this broker does not know. Clients may give up when a
+ * topic does not exist, so outdated metadata must not say that.
  */
-export function checkHasMetadata({ clusterId }: ClusterImage): void {
-  checkCurrent(() => clusterId !== '');
-}
-
-/**
- * Returns the error for a metadata request about an unknown topic. While the metadata is outdated the error is
- * LEADER_NOT_AVAILABLE, after which clients retry. They may give up when a topic does not exist.
- */
-export function unknownTopic(
+export function unknownTopicHere(
   { isCurrent }: Pick<RequestContext, 'isCurrent'>,
   by: 'name' | 'id',
-): {
-  readonly code: 'UNKNOWN_TOPIC_OR_PARTITION' | 'UNKNOWN_TOPIC_ID' | 'LEADER_NOT_AVAILABLE';
-  readonly message: string;
-} {
-  if (!isCurrent()) return { code: 'LEADER_NOT_AVAILABLE', message: NO_METADATA_MESSAGE };
+): ElsewhereRejection {
+  if (!isCurrent()) return { code: 'NOT_LEADER_OR_FOLLOWER', message: NO_METADATA_MESSAGE };
   const code = by === 'name' ? 'UNKNOWN_TOPIC_OR_PARTITION' : 'UNKNOWN_TOPIC_ID';
   return { code, message: 'this broker does not know this topic (yet)' };
-}
-
-/**
- * Returns the same for produce and fetch requests, without LEADER_NOT_AVAILABLE: Java's consumer fails on that code
- * here.
- */
-export function unknownTopicHere(context: Pick<RequestContext, 'isCurrent'>, by: 'name' | 'id'): ElsewhereRejection {
-  const { code, message } = unknownTopic(context, by);
-  return { code: code === 'LEADER_NOT_AVAILABLE' ? 'NOT_LEADER_OR_FOLLOWER' : code, message };
 }
 
 /** Whether this broker may answer as the partition's leader. Must be checked again after each `await`. */
@@ -93,8 +73,8 @@ export function replicationWaitMs({ isr }: PartitionLeader, timeoutMs: number): 
 /** Returns why this broker does not serve the partition. */
 export function notLedHere(context: RequestContext, { topicId, partition }: PartitionAsk): ElsewhereRejection {
   const topic = topicById(context.image(), topicId);
-  if (topic === undefined) return unknownTopicHere(context, 'id');
-  if (topic.partitions[partition] === undefined && context.isCurrent()) {
+  if (topic === undefined || !context.isCurrent()) return unknownTopicHere(context, 'id');
+  if (topic.partitions[partition] === undefined) {
     const message = `topic ${topic.name} has ${topic.partitions.length} partitions; partition ${partition} does not exist`;
     return { code: 'UNKNOWN_TOPIC_OR_PARTITION', message };
   }
@@ -126,7 +106,7 @@ export function leaderInstead(
   if (code !== 'NOT_LEADER_OR_FOLLOWER' && code !== 'FENCED_LEADER_EPOCH') return undefined;
   const image = context.image();
   const state = partitionOf(image, topicId, partition);
-  if (state === undefined) return undefined;
+  if (state === undefined || !context.isCurrent()) return undefined;
   return CurrentLeader.create({
     leaderId: state.leader,
     leaderEpoch: state.leaderEpoch,

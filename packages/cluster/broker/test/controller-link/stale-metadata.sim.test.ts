@@ -6,6 +6,7 @@ import {
   describeTopicPartitions,
   describeUserScramCredentials,
   fetch,
+  findCoordinator,
   listOffsets,
   listPartitionReassignments,
   metadata,
@@ -22,9 +23,11 @@ import { CLUSTER_ID } from '../support/test-controller.ts';
 const NAME = 'made';
 
 /** Restarts broker 2 without metadata updates, after a topic was created that it does not know. */
-async function unheard(): Promise<[BrokerWorld, string]> {
+async function unheard(): Promise<[BrokerWorld, string, string]> {
   const world = new BrokerWorld('stale metadata', {}, {});
   await world.open(2);
+  const ledId = world.controller.createTopic('led', [[2, 1]]);
+  await world.run(5000);
   world.kill(2);
   await world.run(100);
   const topicId = world.controller.createTopic(NAME, [[1]]);
@@ -32,7 +35,7 @@ async function unheard(): Promise<[BrokerWorld, string]> {
   world.controller.feedRejection = 'not now';
   await world.startBroker(2);
   await world.run(1000);
-  return [world, topicId];
+  return [world, topicId, ledId];
 }
 
 async function metadataCodes(world: BrokerWorld, topicId: string): Promise<(number | undefined)[]> {
@@ -80,13 +83,11 @@ function times(count: number, code: ErrorCode): number[] {
 
 test('stale metadata: a broker without updates denies no topic, over gRPC and the Kafka API', async () => {
   const [world, topicId] = await unheard();
-  expect(await metadataCodes(world, topicId)).toEqual(times(2, 'LEADER_NOT_AVAILABLE'));
-  const described = await world.kafka(2).ask(describeTopicPartitions, 0, { topics: [{ name: NAME }] });
-  expect(described.topics[0]?.errorCode).toBe(errorNumber('LEADER_NOT_AVAILABLE'));
+  await expect(metadataCodes(world, topicId)).rejects.toThrow('closed');
   expect(await dataCodes(world, topicId)).toEqual(times(6, 'NOT_LEADER_OR_FOLLOWER'));
   const channel = world.client.rpc.connect('broker-2:19100', { purpose: 'client', clientId: 'test' });
   const asked = channel.call(ApiService.metadata, MetadataRequest.create({ topics: [NAME] }), { timeoutMs: 5000 });
-  await expect(world.settle(asked)).rejects.toMatchObject({ code: 'REQUEST_TIMED_OUT' });
+  await expect(world.settle(asked)).rejects.toMatchObject({ code: 'NOT_LEADER_OR_FOLLOWER' });
 
   world.controller.feedRejection = undefined;
   await world.until(() =>
@@ -102,14 +103,37 @@ test('stale metadata: a broker without updates denies no topic, over gRPC and th
   expect(topics[0]?.errorCode).toBe(errorNumber('UNKNOWN_TOPIC_ID'));
 });
 
-test('stale metadata: a request for all topics closes the connection; one without topics is answered', async () => {
-  const [world] = await unheard();
-  const client = world.kafka(2);
-  expect(await client.ask(metadata, 12, { topics: [] })).toMatchObject({ topics: [] });
-  await expect(client.ask(metadata, 12, { topics: null })).rejects.toThrow('closed');
-  await expect(world.kafka(2).ask(describeTopicPartitions, 0, { topics: [] })).rejects.toThrow('closed');
+test('stale metadata: a restarted broker names no leader, coordinator or broker that it has stored', async () => {
+  const [world, , topicId] = await unheard();
+  const asks = [
+    () => world.kafka(2).ask(metadata, 12, { topics: [{ name: 'led' }] }),
+    () => world.kafka(2).ask(metadata, 12, { topics: [] }),
+    () => world.kafka(2).ask(metadata, 12, { topics: null }),
+    () => world.kafka(2).ask(describeTopicPartitions, 0, { topics: [{ name: 'led' }] }),
+    () => world.kafka(2).ask(describeCluster, 0, { includeClusterAuthorizedOperations: false }),
+    () => world.kafka(2).ask(findCoordinator, 4, { keyType: 0, coordinatorKeys: ['g'] }),
+  ];
+  for (const ask of asks) await expect.soft(ask()).rejects.toThrow('closed');
   const lines = world.ring.lines().filter((line) => line.includes('has not heard from the controllers'));
-  expect(lines).toHaveLength(2);
+  expect.soft(lines).toHaveLength(asks.length);
+  const refused = await world.producer(2).produce(topicId, ['a']);
+  expect.soft(refused.errorCode).toBe(errorNumber('NOT_LEADER_OR_FOLLOWER'));
+  expect.soft(refused.currentLeader).toBeUndefined();
+  const channel = world.client.rpc.connect('broker-2:19100', { purpose: 'client', clientId: 'test' });
+  const found = channel.call(ApiService.findCoordinator, { groupId: 'g', transactionalId: '' }, { timeoutMs: 20_000 });
+  await expect(world.settle(found)).rejects.toThrow('has not heard from the controllers');
+});
+
+test('stale metadata: a restarted broker still lists itself when it first names its successor', async () => {
+  const [world] = await unheard();
+  // The broker applies its registration, and stays fenced.
+  world.controller.feedRejection = undefined;
+  await world.until(() => world.replica(2, world.controller.image.topicIds.get('led') ?? '') !== undefined);
+  world.network.partition('broker-2', 'controller');
+  const { brokers, topics } = await world.kafka(2).ask(metadata, 12, { topics: [{ name: 'led' }] });
+  expect(world.broker(2).inspect().fenced).toBe(true);
+  expect(topics[0]?.partitions[0]?.leaderId).toBe(1);
+  expect(brokers.map(({ nodeId }) => nodeId).sort()).toEqual([1, 2]);
 });
 
 test('stale metadata: a broker without updates describes its own configs, and nothing that a tool might copy', async () => {
@@ -131,7 +155,7 @@ test('stale metadata: a broker without updates describes its own configs, and no
   ];
   for (const read of reads) await expect.soft(read()).rejects.toThrow(/try again|closed/);
   const declarations = channel.call(QueueApiService.describeDeclarations, { topics: [NAME] }, limits);
-  await expect(world.settle(declarations)).rejects.toMatchObject({ code: 'LEADER_NOT_AVAILABLE' });
+  await expect(world.settle(declarations)).rejects.toMatchObject({ code: 'NOT_LEADER_OR_FOLLOWER' });
   expect(await configs('broker', '2')).toMatchObject({ resources: [{ outcome: { errorCode: 0 } }] });
   expect(await kafkaConfigs('2')).toMatchObject({ results: [{ errorCode: 0 }] });
 
@@ -155,7 +179,7 @@ test('stale metadata: a broker with a new disk does not describe a cluster witho
     'closed',
   );
   await expect(world.kafka(2).ask(removeRaftVoter, 0, voter)).rejects.toThrow('closed');
-  await expect(overGrpc()).rejects.toMatchObject({ code: 'REQUEST_TIMED_OUT' });
+  await expect(overGrpc()).rejects.toMatchObject({ code: 'NOT_LEADER_OR_FOLLOWER' });
 
   world.controller.feedRejection = undefined;
   await world.run(5000);

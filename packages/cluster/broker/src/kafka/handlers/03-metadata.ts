@@ -9,7 +9,6 @@ import {
   topicByName,
 } from '@moldau/metadata';
 import type { Access } from '../../access/authorization/access.ts';
-import { checkCurrent, checkHasMetadata, unknownTopic } from '../../requests/leadership.ts';
 import type { RequestContext } from '../../requests/request-context.ts';
 import { clusterOperations, OPERATIONS_NOT_REQUESTED, topicOperations } from '../authorized-operations.ts';
 import { createMissing } from '../auto-creation.ts';
@@ -39,9 +38,8 @@ export function metadataHandler(context: KafkaContext): KafkaHandler {
     const { apiVersion, listener } = call;
     const wanted = wantedTopics(request, apiVersion);
     const image = context.requests.image();
-    checkHasMetadata(image);
     const missing =
-      wanted.kind === 'some' && request.allowAutoTopicCreation && context.requests.isCurrent()
+      wanted.kind === 'some' && request.allowAutoTopicCreation
         ? [...wanted.names].filter(
             (name) => topicByName(image, name) === undefined && access.allows('describeTopic', name),
           )
@@ -143,7 +141,6 @@ function describeTopics(
     ...(wantsLeaderZones && { preferredZones: preferredZones(image, topic.name), drainedZones: drainedZones(image) }),
   });
   if (wanted.kind === 'all') {
-    checkCurrent(requests.isCurrent);
     return [...image.topics.values()].filter(({ name }) => access.allows('describeTopic', name)).map(found);
   }
   const missing = (code: ErrorCode, name: string | null, topicId: TopicId): Topic => ({
@@ -158,13 +155,13 @@ function describeTopics(
     const topic = topicByName(image, name);
     if (topic !== undefined) return found(topic);
     const isValid = topicNameProblem(name) === undefined;
-    return missing(isValid ? unknownTopic(requests, 'name').code : 'INVALID_TOPIC_EXCEPTION', name, ZERO_UUID);
+    return missing(isValid ? 'UNKNOWN_TOPIC_OR_PARTITION' : 'INVALID_TOPIC_EXCEPTION', name, ZERO_UUID);
   });
   const byId = [...wanted.ids].map((topicId) => {
     const denial = access.topicIdRejection('describeTopic', topicId);
     if (denial !== undefined) return missing(denial.code, null, topicId);
     const topic = topicById(image, topicId);
-    return topic === undefined ? missing(unknownTopic(requests, 'id').code, null, topicId) : found(topic);
+    return topic === undefined ? missing('UNKNOWN_TOPIC_ID', null, topicId) : found(topic);
   });
   return [...byName, ...byId];
 }

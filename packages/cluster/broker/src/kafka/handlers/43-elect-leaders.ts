@@ -3,7 +3,6 @@ import { electLeaders, type ResponseInput } from '@moldau/kafka-protocol';
 import { leaderRanks, type PartitionState, preferredLeader } from '@moldau/metadata';
 import type { PartitionName } from '@moldau/proto';
 import { forwardElectLeaders } from '../../requests/forwarding/cluster-changes.ts';
-import { checkCurrent } from '../../requests/leadership.ts';
 import { changeCluster, outcomeAt, toErrorFields } from '../administration.ts';
 import type { KafkaContext } from '../kafka-context.ts';
 import { type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';
@@ -58,9 +57,8 @@ function namesOf(of: { readonly topic: string; readonly partitions: readonly num
   return of.partitions.map((partition) => ({ topic: of.topic, partition }));
 }
 
-/** Returns the partitions that need an election. @throws RequestError */
+/** Returns the partitions that need an election. */
 function electable({ requests }: KafkaContext, unclean: boolean): PartitionName[] {
-  checkCurrent(requests.isCurrent);
   const image = requests.image();
   return [...image.topics.values()].flatMap(({ name: topic, partitions }) => {
     const rankOf = leaderRanks(image, topic);

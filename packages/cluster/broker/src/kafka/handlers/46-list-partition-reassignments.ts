@@ -1,7 +1,6 @@
 import { getOrCreate } from '@moldau/base';
 import { listPartitionReassignments, type ResponseInput } from '@moldau/kafka-protocol';
 import { isReassigning, type PartitionState, type TopicImage, topicByName } from '@moldau/metadata';
-import { checkCurrent } from '../../requests/leadership.ts';
 import { toErrorFields } from '../administration.ts';
 import type { KafkaContext } from '../kafka-context.ts';
 import { type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';
@@ -16,7 +15,6 @@ export function listPartitionReassignmentsHandler(context: KafkaContext): KafkaH
   return kafkaHandler(listPartitionReassignments, ({ topics }, call) => {
     const denial = context.authorizer.admit(call).clusterRejection('listReassignments');
     if (denial !== undefined) return { ...toErrorFields(denial), topics: [] };
-    checkCurrent(context.requests.isCurrent);
     const image = context.requests.image();
     if (topics === null)
       return { errorCode: 0, topics: [...image.topics.values()].flatMap((each) => listReassigning(each)) };

@@ -1,7 +1,6 @@
 import { errorNumber, NO_ERROR, RequestError } from '@moldau/base';
 import { describeClientQuotas, type RequestOf } from '@moldau/kafka-protocol';
 import type { QuotaFilter, QuotaMatch } from '@moldau/proto';
-import { checkCurrent } from '../../requests/leadership.ts';
 import { describeClientQuotas as describe } from '../../requests/security/client-quotas.ts';
 import type { KafkaContext } from '../kafka-context.ts';
 import { type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';
@@ -12,7 +11,6 @@ const MATCHES: readonly QuotaMatch[] = ['name', 'default', 'any'];
 
 export function describeClientQuotasHandler({ requests, authorizer }: KafkaContext): KafkaHandler {
   return kafkaHandler(describeClientQuotas, ({ components, strict }, call) => {
-    checkCurrent(requests.isCurrent);
     try {
       const entries = describe(requests.image(), authorizer.admit(call), { filters: components.map(filterOf), strict });
       return {

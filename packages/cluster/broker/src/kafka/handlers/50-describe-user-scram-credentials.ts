@@ -1,6 +1,5 @@
 import { NO_ERROR, RequestError } from '@moldau/base';
 import { describeUserScramCredentials } from '@moldau/kafka-protocol';
-import { checkCurrent } from '../../requests/leadership.ts';
 import { exportUsers } from '../../requests/mirrors/user-copies.ts';
 import { describeScramCredentials } from '../../requests/security/scram-credentials.ts';
 import { describeTeams } from '../../requests/security/teams.ts';
@@ -12,8 +11,6 @@ import { scramMechanismNumber } from '../scram-mechanisms.ts';
 export function describeUserScramCredentialsHandler(context: KafkaContext): KafkaHandler {
   const { requests, authorizer } = context;
   return kafkaHandler(describeUserScramCredentials, ({ users, isExport, knownDigest, wantsTeams }, call) => {
-    // Only Moldau's client sets these tags, and it retries after an error code.
-    if (!wantsTeams && !isExport) checkCurrent(requests.isCurrent);
     try {
       if (wantsTeams) return { errorCode: NO_ERROR, results: [], hasTeams: true, ...describeTeams(context, call) };
       if (isExport) {

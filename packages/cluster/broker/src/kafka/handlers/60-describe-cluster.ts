@@ -1,6 +1,5 @@
 import { errorNumber } from '@moldau/base';
 import { describeCluster } from '@moldau/kafka-protocol';
-import { checkHasMetadata } from '../../requests/leadership.ts';
 import { clusterOperations, OPERATIONS_NOT_REQUESTED } from '../authorized-operations.ts';
 import { type KafkaContext, kafkaNode } from '../kafka-context.ts';
 import { type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';
@@ -12,7 +11,6 @@ export function describeClusterHandler(context: KafkaContext): KafkaHandler {
   return kafkaHandler(describeCluster, (request, call) => {
     const { listener } = call;
     const image = context.requests.image();
-    checkHasMetadata(image);
     const { clusterId, brokers, restoreId } = image;
     const { endpointType } = request;
     if (endpointType !== BROKERS) {

@@ -25,9 +25,6 @@ export function listConfigResourcesHandler(context: KafkaContext): KafkaHandler 
     const wanted = new Set(resourceTypes.length === 0 ? all : resourceTypes);
     if ([...wanted].some((type) => !RESOURCE_TYPES.includes(type)))
       return { errorCode: errorNumber('UNSUPPORTED_VERSION'), configResources: [] };
-    // A topic or group that is missing from the list would seem deleted, but outdated metadata may not contain it yet.
-    if ((wanted.has(TOPIC) || wanted.has(GROUP)) && !context.requests.isCurrent())
-      return { errorCode: errorNumber('REQUEST_TIMED_OUT'), configResources: [] };
     const image = context.requests.image();
     const configResources = [...wanted].flatMap((resourceType) =>
       namesOf(image, resourceType).map((resourceName): KafkaResource => ({ resourceType, resourceName })),

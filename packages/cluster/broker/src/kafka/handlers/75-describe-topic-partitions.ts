@@ -2,7 +2,6 @@ import { errorNumber, topicNameProblem } from '@moldau/base';
 import { describeTopicPartitions, type RequestOf, type ResponseInput, ZERO_UUID } from '@moldau/kafka-protocol';
 import { isInternalTopic, type TopicImage, topicByName } from '@moldau/metadata';
 import type { Access } from '../../access/authorization/access.ts';
-import { checkCurrent, unknownTopic } from '../../requests/leadership.ts';
 import type { RequestContext } from '../../requests/request-context.ts';
 import { topicOperations } from '../authorized-operations.ts';
 import type { KafkaContext } from '../kafka-context.ts';
@@ -23,7 +22,6 @@ export function describeTopicPartitionsHandler(context: KafkaContext): KafkaHand
 }
 
 function page(requests: RequestContext, access: Access, { topics, responsePartitionLimit, cursor }: Request): Response {
-  if (topics.length === 0) checkCurrent(requests.isCurrent);
   const image = requests.image();
   const names =
     topics.length === 0
@@ -36,7 +34,7 @@ function page(requests: RequestContext, access: Access, { topics, responsePartit
   for (const name of wanted) {
     const topic = access.allows('describeTopic', name) ? topicByName(image, name) : undefined;
     if (topic === undefined) {
-      described.push(missingTopic(requests, access, name));
+      described.push(missingTopic(access, name));
       continue;
     }
     const start = name === cursor?.topicName ? Math.max(0, cursor.partitionIndex) : 0;
@@ -72,9 +70,9 @@ function describe(
   };
 }
 
-function missingTopic(requests: RequestContext, access: Access, name: string): Topic {
+function missingTopic(access: Access, name: string): Topic {
   const isValid = topicNameProblem(name) === undefined;
-  const missing = isValid ? unknownTopic(requests, 'name').code : 'INVALID_TOPIC_EXCEPTION';
+  const missing = isValid ? 'UNKNOWN_TOPIC_OR_PARTITION' : 'INVALID_TOPIC_EXCEPTION';
   const errorCode = errorNumber(access.rejection('describeTopic', name)?.code ?? missing);
   return { errorCode, name, topicId: ZERO_UUID, partitions: [] };
 }

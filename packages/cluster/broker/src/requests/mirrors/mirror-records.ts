@@ -26,7 +26,7 @@ import {
 import type { Access } from '../../access/authorization/access.ts';
 import { changeMetadata } from '../../controller-link/controller-requests.ts';
 import { withAudit } from '../forwarding/forward.ts';
-import { checkCurrent, ledPartition } from '../leadership.ts';
+import { ledPartition } from '../leadership.ts';
 import type { RequestContext } from '../request-context.ts';
 import type { Services } from '../services.ts';
 
@@ -42,7 +42,7 @@ export function describeMirror(
   access: Access,
   of: DescribeMirrorRequest,
 ): AlterMirrorResponse {
-  const { mirrors, offset: metadataOffset } = currentImage(context);
+  const { mirrors, offset: metadataOffset } = context.image();
   const nowMs = Math.floor(context.clock.wallMs());
   const record = access.allows('consume', MIRRORS_TOPIC) ? mirrors.get(mirrorKey(of)) : undefined;
   return AlterMirrorResponse.create({ metadataOffset, ...(record && { record, nowMs }) });
@@ -80,7 +80,6 @@ export async function answerTarget(
   access: Access,
   { clusterId, question }: MirrorSourceRequest,
 ): Promise<Partial<MirrorSourceResponse>> {
-  checkCurrent(services.requests.isCurrent);
   const own = services.requests.image().clusterId;
   if (clusterId !== own)
     throw new RequestError('INCONSISTENT_CLUSTER_ID', `cluster ${own} answered, not the source: check the addresses`);
@@ -132,13 +131,8 @@ function finalEnds(
   });
 }
 
-function currentImage(context: RequestContext): ClusterImage {
-  checkCurrent(context.isCurrent);
-  return context.image();
-}
-
 function rejectionOf(context: RequestContext, access: Access, request: AlterMirrorRequest): Denial | undefined {
-  const [{ change }, image, wallMs] = [request, currentImage(context), context.clock.wallMs()];
+  const [{ change }, image, wallMs] = [request, context.image(), context.clock.wallMs()];
   if (change === undefined) return undefined;
   if (change.kind !== 'fence') return access.clusterRejection('alterMirror');
   const stored = image.mirrors.get(mirrorKey(request))?.fence;

@@ -2,7 +2,6 @@ import { canonicalIp, enforce, isIpAddress, RequestError, userPrincipal } from '
 import { isPrincipal, selectAcls, teamOf } from '@moldau/metadata';
 import type { Acl, AclFilter, CheckAccessRequest, CheckAccessResponse } from '@moldau/proto';
 import type { Access, Caller } from '../../access/authorization/access.ts';
-import { checkCurrent } from '../leadership.ts';
 import type { Services } from '../services.ts';
 
 /** @throws RequestError */
@@ -10,19 +9,17 @@ export function listAcls({ authorizer, requests }: Services, caller: Caller, fil
   const access = authorizer.admit(caller);
   enforce(access.clusterRejection('describeAcls'));
   checkAuthorizer(access);
-  checkCurrent(requests.isCurrent);
   return selectAcls(requests.image().acls, filter).selected;
 }
 
 /** Tells how this broker would decide. The response may show an ACL, so it needs the right to list them. @throws RequestError */
 export function checkAccess(
-  { authorizer, requests }: Services,
+  { authorizer }: Services,
   caller: Caller,
   request: CheckAccessRequest,
 ): CheckAccessResponse {
   const access = authorizer.admit(caller);
   enforce(access.clusterRejection('describeAcls'));
-  checkCurrent(requests.isCurrent);
   const problem = questionProblem(request);
   if (problem !== undefined) throw new RequestError('INVALID_REQUEST', problem);
   const host = request.host === '' ? access.subject.host : canonicalIp(request.host);

@@ -6,7 +6,6 @@ import { ControllerService } from '@moldau/proto';
 import type { TokenSecret } from '../../access/authentication/token-secret.ts';
 import type { Caller } from '../../access/authorization/access.ts';
 import { changeMetadata } from '../../controller-link/controller-requests.ts';
-import { checkCurrent } from '../leadership.ts';
 import type { Services } from '../services.ts';
 
 export type TokenWithSecret = DelegationToken & { readonly hmac: Uint8Array };
@@ -83,7 +82,6 @@ export function describeTokens(
 ): TokenWithSecret[] {
   const secret = secretFor(services, caller, 'describeToken');
   const access = services.authorizer.admit(caller);
-  checkCurrent(services.requests.isCurrent);
   const wallMs = services.requests.clock.wallMs();
   const isWanted = ({ owner, requester, renewers }: DelegationToken): boolean =>
     principals === undefined || [owner, requester, ...renewers].some((each) => principals.has(each));
@@ -103,7 +101,6 @@ async function setExpiry(
 ): Promise<DelegationToken> {
   const secret = secretFor(services, caller, action);
   return await withAudit(services, caller, action, async () => {
-    checkCurrent(services.requests.isCurrent);
     const token = secret.find(services.requests.image().tokens.values(), hmac);
     if (token === undefined) throw new RequestError('DELEGATION_TOKEN_NOT_FOUND', 'There is no such token.');
     // Whoever may create tokens for the owner may also remove them, such as those of a deleted user.

@@ -2,6 +2,7 @@ import {
   errorCodeFromNumber,
   isRetriable,
   pureChecksum,
+  RequestError,
   RpcError,
   type TopicPartition,
   type UnaryMethod,
@@ -111,7 +112,8 @@ class Run {
   ): Promise<Response | undefined> {
     const channel = this.world.client.rpc.connect(address, { purpose: 'client', clientId: 'test' });
     const answer = channel.call(method, request, LIMITS).catch((error: unknown) => {
-      if (!(error instanceof RpcError)) throw error;
+      const isStarting = error instanceof RequestError && error.code === 'NOT_LEADER_OR_FOLLOWER';
+      if (!(error instanceof RpcError || isStarting)) throw error;
       return undefined;
     });
     const response = await this.world.settle(answer);
