@@ -349,6 +349,7 @@ function wirePartitionContext(
     propose: (partition) => proposer.propose(partition),
     reportDamage: ({ topicId, partition }) => reports.add(topicId, partition, 'damaged'),
     changed: (partition) => later().replicas.changed(partition),
+    expectsPushes: (partition) => later().client.expectsPushes(partition),
     indexNeedsTombstonesFrom: (partition) => later().keys.needsTombstonesFrom(partition),
   };
   return { quotas, partitions };

@@ -53,7 +53,7 @@ export function applyMetadata(
   activation.updateFencing(image);
   // Other brokers lead now. Following them for the last milliseconds would only delay the clients that still wait for
   // answers.
-  if (shutdown.hasHandedOver(image)) replicas.close();
+  if (shutdown.hasHandedOver(image)) replicas.leave(image);
   else if (activation.isActive) replicas.apply(image, delta);
   else activation.activate();
   if (delta.configs.length > 0) upkeep.followRequests();

@@ -107,5 +107,6 @@ export class Shutdown {
   async #handOver(): Promise<void> {
     const offset = await this.#parts.registration.requestShutdown();
     await this.#parts.observer.awaitOffset(offset, METADATA_WAIT_MS_MAX);
+    await this.#parts.replicas.handedOver();
   }
 }

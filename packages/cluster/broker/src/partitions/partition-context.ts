@@ -41,10 +41,12 @@ export interface PartitionContext {
   readonly foundSlow: (follower: SlowFollower) => void;
   /** For a follower: whether it receives the appends of its leader. */
   readonly isFed: (partition: Partition) => boolean;
+  /** For a follower: whether it is fed, or has asked a leader that has not rejected it. */
+  readonly expectsPushes: (partition: Partition) => boolean;
   /** The offset from which the replica's index of keys needs tombstones; Infinity without one. */
   readonly indexNeedsTombstonesFrom: (partition: Partition) => Offset;
   /** Sends the partition's open proposal to the controller. */
   readonly propose: (partition: Partition) => void;
-  /** Called when a truncation or reset has ended, since a change of role may have waited for it. */
+  /** Called when a truncation or reset has ended, or a handover may have, since a change of role may have waited for it. */
   readonly changed: (partition: Partition) => void;
 }

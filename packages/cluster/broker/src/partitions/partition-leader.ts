@@ -135,6 +135,7 @@ export class PartitionLeader {
   #hasMinIsr: boolean;
   #highWatermark: Offset;
   #countedEnd: Offset;
+  #promisedEnd: Offset;
   #round = 0;
   #restUntilMs = 0;
   #awaitsReturn = false;
@@ -156,11 +157,21 @@ export class PartitionLeader {
     this.#hasMinIsr = start.isEnough(start.isr);
     this.#highWatermark = start.highWatermark;
     this.#countedEnd = start.countedEnd;
+    this.#promisedEnd = start.epochStart;
     for (const brokerId of start.replicas) this.#addFollower(brokerId, start.nowMs);
   }
 
   get highWatermark(): Offset {
     return this.#highWatermark;
+  }
+
+  /** The end of the records that this leader, or one before it, may have acknowledged without waiting for replicas. */
+  get promisedEnd(): Offset {
+    return this.#promisedEnd;
+  }
+
+  promise(end: Offset): void {
+    if (end > this.#promisedEnd) this.#promisedEnd = end;
   }
 
   get partitionEpoch(): PartitionEpoch {
@@ -254,6 +265,12 @@ export class PartitionLeader {
   /** Whether an in-sync follower has no subscription. It may follow a newer leader that this broker is cut off from. */
   isrStreamDown(): boolean {
     return this.#isr.some((id) => this.lacksSubscription(id));
+  }
+
+  /** Whether the broker has subscribed in this epoch, and has not left. It may be between its two streams. */
+  isFollowedBy(brokerId: NodeId): boolean {
+    const follower = this.#followers.get(brokerId);
+    return follower?.brokerEpoch !== undefined && follower.gone === undefined;
   }
 
   lacksSubscription(brokerId: NodeId): boolean {

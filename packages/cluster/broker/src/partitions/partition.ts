@@ -94,6 +94,8 @@ export class Partition implements TurnTask {
   newCopy: PartitionLog | undefined;
   /** An operator has asked for a new copy, which has not begun yet. */
   wantsNewCopy = false;
+  /** The metadata names another leader, and this replica keeps its role and state for a moment: see handovers.ts. */
+  isHandingOver = false;
   readonly topicId: TopicId;
   readonly partition: PartitionId;
   readonly topic: string;
@@ -614,6 +616,7 @@ export class Partition implements TurnTask {
 
   /** Runs at the end of a turn with changes of this partition. */
   runTurn(): void {
+    if (this.isHandingOver) this.#context.changed(this);
     const leader = this.leader;
     if (leader === undefined) return;
     this.#context.restless.add(this);
@@ -748,9 +751,10 @@ export class Partition implements TurnTask {
     return this.#state.replicas.map((replica) => replica.brokerId);
   }
 
-  /** Whether this leader must assume, before its metadata shows it, that the controller has moved its leadership. */
+  /** Whether this leader knows, or must assume, that the controller has moved its leadership. */
   get #isDeposed(): boolean {
     const { lease, peerSilence, missesDemotion } = this.#context;
+    if (this.isHandingOver) return true;
     return lease.fenced || (this.isr.length > 1 && missesDemotion()) || peerSilence.hasSilentSuccessor(this.#state);
   }
 

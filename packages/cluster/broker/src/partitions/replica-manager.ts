@@ -31,6 +31,7 @@ import { idleTopicConfigs } from '@moldau/settings';
 import { TopicCounters } from './counters.ts';
 import type { DataDirectories } from './directories/data-directories.ts';
 import type { ReplicaId } from './directories/move-ledger.ts';
+import { Handovers } from './handovers.ts';
 import { incarnationNumber } from './incarnation-number.ts';
 import { Partition } from './partition.ts';
 import type { PartitionContext } from './partition-context.ts';
@@ -98,6 +99,7 @@ export class ReplicaManager {
   readonly #context: PartitionContext;
   readonly #directories: DataDirectories;
   readonly #events: ReplicaManagerEvents;
+  readonly #handovers: Handovers;
   readonly #hosted = new Map<TopicId, Map<PartitionId, AssignedReplica>>();
   readonly #byLog = new Map<PartitionLog, Partition>();
   readonly #byNewCopy = new WeakMap<PartitionLog, Partition>();
@@ -112,7 +114,7 @@ export class ReplicaManager {
   #closed = false;
 
   constructor(
-    ports: Pick<Ports, 'stopProcess'>,
+    ports: Pick<Ports, 'stopProcess' | 'timers'>,
     logger: Logger,
     nodeId: NodeId,
     context: PartitionContext,
@@ -125,6 +127,7 @@ export class ReplicaManager {
     this.#context = context;
     this.#directories = directories;
     this.#events = events;
+    this.#handovers = new Handovers(ports.timers, context);
   }
 
   get(topicId: TopicId, partition: number): Partition | undefined {
@@ -253,10 +256,11 @@ export class ReplicaManager {
     for (const topic of new Set([...named, ...others])) this.#configChanged(image, topic);
   }
 
-  /** Applies a change of role that had to wait for a truncation. */
+  /** Applies a change of role that had to wait for a truncation or a handover. */
   changed(partition: Partition): void {
     const state = this.#image && partitionOf(this.#image, partition.topicId, partition.partition);
     if (state !== undefined) this.#want(state);
+    else if (partition.isHandingOver) this.#standDown(partition);
   }
 
   /** Sets the replicas of a failed data directory offline. */
@@ -273,6 +277,21 @@ export class ReplicaManager {
     if (state !== undefined) this.#want(state);
   }
 
+  /** Ends all roles for good, because the broker stops. A leader first hands over to its successor in this metadata. */
+  leave(image: ClusterImage): void {
+    this.#closed = true;
+    this.#image &&= image;
+    for (const partition of this.#byLog.values()) {
+      const state = partitionOf(image, partition.topicId, partition.partition);
+      if (state === undefined || !this.#handovers.delays(partition, state.leader)) this.#standDown(partition);
+    }
+  }
+
+  /** Resolves when no replica waits for a handover. */
+  handedOver(): Promise<void> {
+    return this.#handovers.allEnded();
+  }
+
   close(): void {
     this.#closed = true;
     this.deactivate();
@@ -282,6 +301,11 @@ export class ReplicaManager {
     const { topicId, partition: number } = state;
     const own = state.replicas.find((replica) => replica.brokerId === this.#nodeId);
     let hosted = this.#hosted.get(topicId)?.get(number);
+    if (hosted?.partition !== undefined && this.#handovers.delays(hosted.partition, state.leader)) return;
+    if (this.#closed) {
+      if (hosted?.partition !== undefined) this.#standDown(hosted.partition);
+      return;
+    }
     if (own === undefined) {
       if (hosted !== undefined) this.#drop(topicId, number);
       return;
@@ -392,6 +416,7 @@ export class ReplicaManager {
   }
 
   #standDown(partition: Partition): void {
+    this.#handovers.end(partition);
     if (partition.role.kind === 'follower') this.#events.unfollows(partition);
     const wasOfTier = isOfTier(partition);
     partition.stepDown();
@@ -490,7 +515,7 @@ export class ReplicaManager {
         this.#replicaCounts.set(directory, this.#replicasIn(directory) - 1);
         // The replica may have been assigned again meanwhile, as a new incarnation.
         const state = this.#image && partitionOf(this.#image, topicId, number);
-        if (state !== undefined && !this.#closed) this.#want(state);
+        if (state !== undefined) this.#want(state);
       },
       (error: unknown) => {
         hosted.busy = false;
@@ -563,7 +588,7 @@ export class ReplicaManager {
       this.#logger.warn('topic config has no effect', { topic: name, reason });
     for (const state of topic.partitions) {
       const partition = this.get(topic.topicId, state.partition);
-      if (partition === undefined) continue;
+      if (partition === undefined || partition.isHandingOver) continue;
       partition.log.setConfig(toLogConfig(config));
       const wasOfTier = isOfTier(partition);
       partition.setTierId(topic.tierId);

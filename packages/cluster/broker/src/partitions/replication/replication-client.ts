@@ -33,7 +33,7 @@ export interface ReplicationClientContext {
   readonly nodeId: NodeId;
   readonly turn: Turn;
   readonly quotas: ReplicationQuotas;
-  readonly replicas: Pick<ReplicaManager, 'beginNewCopy' | 'discardNewCopy' | 'replaceWithNewCopy'>;
+  readonly replicas: Pick<ReplicaManager, 'beginNewCopy' | 'discardNewCopy' | 'replaceWithNewCopy' | 'changed'>;
   /** Records events on the timeline. */
   readonly events: { replicaCopyNeeded(topic: string, partition: number, cause: string): void };
   readonly brokerEpoch: () => BrokerEpoch | undefined;
@@ -122,6 +122,12 @@ export class ReplicationClient {
   /** Whether the replica receives the appends of its current leader. */
   isFed(partition: Partition): boolean {
     return this.#replicas.get(partition)?.stage === 'following';
+  }
+
+  /** Whether the replica is fed, or has asked a leader that has not rejected it, as between its two streams. */
+  expectsPushes(partition: Partition): boolean {
+    const replica = this.#replicas.get(partition);
+    return replica?.stage === 'following' || (replica?.stage === 'asked' && replica.rejections === 0);
   }
 
   /** Reopens streams after a new registration of this broker, or after another broker has changed its address. */
@@ -314,6 +320,12 @@ export class ReplicationClient {
     if (isCounted) this.#context.damageCounts(replica.partition);
     replica.kind = 'live';
     this.#subscribeLater(replica);
+    this.#endHandover(replica);
+  }
+
+  /** A successor waits for the end of its subscription to the old leader. */
+  #endHandover({ partition }: FollowerReplica): void {
+    if (partition.isHandingOver) this.#context.replicas.changed(partition);
   }
 
   #pushed(replica: FollowerReplica, push: Push): void {
@@ -390,6 +402,7 @@ export class ReplicationClient {
     for (const replica of replicas) {
       replica.stage = 'waiting';
       replica.kind = 'live';
+      this.#endHandover(replica);
     }
     // One timer for all replicas, so that they share one new connection.
     this.#ports.timers.after(backoff.next() + Math.floor(replicas.length / REPLICAS_PER_RETRY_MS), () => {

@@ -17,7 +17,7 @@ import { notLedHere, replicationWaitMs } from '../leadership.ts';
 import type { RequestContext } from '../request-context.ts';
 import { joinBatch, startKey, type TransactionAsk, tryAgain } from '../transactions/transaction-starts.ts';
 import { type AdmissionReport, admit } from './admission.ts';
-import { ACKS_LEADER, ACKS_NONE, leaderRejection } from './produce-leader.ts';
+import { ACKS_ALL, ACKS_LEADER, ACKS_NONE, leaderRejection } from './produce-leader.ts';
 import { checkBatches, type ProduceRejection, produceError } from './record-rules.ts';
 import { awaitRetry, explainRejection, overtakingRejection, verifyDuplicate } from './sequence-checks.ts';
 
@@ -226,6 +226,7 @@ function doneOrWaiting(
   const { acks } = ask;
   const { leader } = partition;
   assert(leader !== undefined, 'only a leader accepts batches');
+  if (acks !== ACKS_ALL) leader.promise(requiredOffset);
   if (acks === ACKS_NONE) return { kind: 'done', partition, baseOffset, appendTimeMs, acknowledged: undefined };
   if (acks === ACKS_LEADER) return { kind: 'done', partition, baseOffset, appendTimeMs, acknowledged: 'appended' };
   const deadlineMs = context.clock.nowMs() + replicationWaitMs(leader, ask.timeoutMs);
