@@ -1,5 +1,5 @@
 import { type AbortSignalLike, abortable, assert, DiskError, type Ports, RequestError, RpcError } from '@moldau/base';
-import { LOG_DIRECTORY_CONFIG_DEFAULT, LogDirectory } from '@moldau/log';
+import { LOG_DIRECTORY_CONFIG_DEFAULT, LogDirectory, SpaceWaits } from '@moldau/log';
 import { MetadataStore, oldLevelOf } from '@moldau/metadata';
 import { Broker } from './broker.ts';
 import type { BrokerConfig } from './config.ts';
@@ -16,7 +16,8 @@ import { DiskWatch } from './sick-parts/disk-watch.ts';
  * Starts a broker: opens the data directories, listens, and begins the registration. Resolves when the broker listens.
  * It serves clients once {@link Broker.health} reports that it is ready.
  *
- * @param stop ends the wait for the active controller of a broker whose metadata is empty or below level 18, with an RpcError
+ * @param stop ends the wait for the active controller of a broker whose metadata is empty or below level 18, with an RpcError,
+ *   and the wait for space for its metadata, with a DiskError
  * @throws ListenError when the listen address is not available; DiskError; DirectoryRejectedError, or RequestError with
  *   code INCONSISTENT_CLUSTER_ID, when a directory belongs to another cluster
  */
@@ -32,7 +33,8 @@ export async function start(ports: Ports, config: BrokerConfig, stop?: AbortSign
   });
   let directories: DataDirectories | undefined;
   await ports.disk.makeDirectory(config.metadataDirectory);
-  const keyValues = await withAdvice(ports.openStore(config.metadataDirectory));
+  const storeWaits = new SpaceWaits({ ...ports, logger }, config.metadataDirectory, stop);
+  const keyValues = storeWaits.store(await withAdvice(storeWaits.run(() => ports.openStore(config.metadataDirectory))));
   try {
     const store = new MetadataStore(keyValues);
     const image = await withAdvice(store.load());
@@ -54,7 +56,7 @@ export async function start(ports: Ports, config: BrokerConfig, stop?: AbortSign
     let broker: Broker | undefined;
     const roster = await withAdvice(DirectoryRoster.open(keyValues));
     const ledger = await withAdvice(MoveLedger.open(keyValues, Math.floor(ports.clock.wallMs())));
-    const releases = await withAdvice(ReleaseLedger.open(ports, keyValues, config.nodeId));
+    const releases = await withAdvice(ReleaseLedger.open(storeWaits.losingAtStop(ports), keyValues, config.nodeId));
     const recoveryNotes = await withAdvice(loadRecoveryNotes(keyValues));
     const disks = new DiskWatch(ports, logger, config.logDirectories);
     const open: OpenDirectory = (path, mustExist) =>
@@ -65,6 +67,7 @@ export async function start(ports: Ports, config: BrokerConfig, stop?: AbortSign
       image,
       store,
       keyValues,
+      storeWaits,
       directories,
       disks,
       ledger,
@@ -76,6 +79,7 @@ export async function start(ports: Ports, config: BrokerConfig, stop?: AbortSign
     return broker;
   } catch (error) {
     link.close();
+    storeWaits.stop();
     await directories?.close({ clean: true });
     await keyValues.close();
     throw error;

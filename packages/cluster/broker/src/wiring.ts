@@ -37,6 +37,7 @@ import { Activation } from './lifecycle/activation.ts';
 import { applyMetadata } from './lifecycle/apply-metadata.ts';
 import type { BrokerParts, OpenedBroker } from './lifecycle/broker-parts.ts';
 import { DirectoryUpkeep } from './lifecycle/directory-upkeep.ts';
+import { fullStoreProblems } from './lifecycle/full-store.ts';
 import { Listeners } from './lifecycle/listeners.ts';
 import { outOfTouchProblems, unservedProblems } from './lifecycle/out-of-touch.ts';
 import { QuorumRecovery } from './lifecycle/quorum-recovery.ts';
@@ -166,10 +167,10 @@ function wireSecurity(
 
 /** The observer follows the metadata log, and hands each change to all parts. */
 function wireObserver(
-  { ports, logger, config, link, store, clusterId, image }: Basics,
+  { ports, logger, config, link, store, storeWaits, clusterId, image }: Basics,
   later: () => WiredBroker,
 ): MetadataObserver {
-  return new MetadataObserver(ports, logger, link, store, {
+  return new MetadataObserver(storeWaits.losingAtStop(ports), logger, link, store, {
     nodeId: config.nodeId,
     clusterId,
     image,
@@ -184,7 +185,7 @@ function wireObserver(
 
 /** The timeline is made before the rest of monitoring, because other parts record their events in it. */
 function wireTimeline(
-  { ports, logger, config, link, lease, keyValues }: Basics,
+  { ports, logger, config, link, lease, keyValues, storeWaits }: Basics,
   { observer }: Parts<'observer'>,
   later: Later<'coordinators' | 'recovery' | 'replicas' | 'share'>,
 ): Parts<'workReports' | 'timeline'> {
@@ -202,6 +203,7 @@ function wireTimeline(
       return [
         ...outOfTouchProblems({ config, observer }),
         ...(isInTouch() ? [] : unservedProblems(nodeId, later().replicas.partitions())),
+        ...fullStoreProblems({ config, storeWaits }),
         ...outages,
         ...share.problems(),
         ...later().recovery.problems,

@@ -51,3 +51,4 @@ export type { RefillOutcome, RefillPart, RefillSource } from './refill/refill-ty
 export { type AbortedTransaction, abortedBy, addTouching } from './segment/aborted-transactions.ts';
 export { isAborted } from './segment/is-aborted.ts';
 export { segmentName } from './segment/segment.ts';
+export { SpaceWaits } from './space-waits.ts';

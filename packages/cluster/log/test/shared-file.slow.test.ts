@@ -397,7 +397,7 @@ describe('a damaged shared file', () => {
 
   test('a failed write takes the directory offline, and the journal keeps the records', async () => {
     const shop = await Shop.filled(1);
-    shop.world.disk.inject({ operation: 'write', pathPart: 'shared-', code: 'ENOSPC' });
+    shop.world.disk.inject({ operation: 'write', pathPart: 'shared-', code: 'ENOSPC', count: 2 });
     shop.append(0);
     await shop.checkpoint();
     expect(shop.directory.isOffline).toBe(true);

@@ -1,7 +1,7 @@
 import { readFile, rename, rm, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { isError, type NodeId } from '@moldau/base';
-import { retryWhileBusy } from '@moldau/host';
+import { diskError, retryWhileBusy } from '@moldau/host';
 
 /** Description of a running node in `node.json` in its directory. A clean stop deletes the file. */
 export interface NodeInfo {
@@ -24,12 +24,16 @@ export interface NodeInfo {
 
 const NODE_FILE = 'node.json';
 
-/** Replaces the file atomically: a reader sees the old file, no file, or the complete new one. */
+/** Replaces the file atomically: a reader sees the old file, no file, or the complete new one. @throws DiskError */
 export async function writeNodeInfo(directory: string, info: NodeInfo): Promise<void> {
   const file = path.join(directory, NODE_FILE);
   const temporary = `${file}.${info.pid}.tmp`;
-  await writeFile(temporary, `${JSON.stringify(info, undefined, 2)}\n`);
-  await retryWhileBusy(() => rename(temporary, file));
+  try {
+    await writeFile(temporary, `${JSON.stringify(info, undefined, 2)}\n`);
+    await retryWhileBusy(() => rename(temporary, file));
+  } catch (error) {
+    throw diskError(error, file, 'write');
+  }
 }
 
 export async function removeNodeInfo(directory: string): Promise<void> {

@@ -1,4 +1,5 @@
 import { type MetricsSource, type NodeId, RequestError } from '@moldau/base';
+import type { SpaceWaits } from '@moldau/log';
 import type { AdminServer } from './admin/admin-server.ts';
 import type { HealthFact, InSyncFact } from './admin/health.ts';
 import type { StopAnswer } from './admin/may-stop.ts';
@@ -13,6 +14,8 @@ export class OpenNode {
   readonly lag: LoopLag = new LoopLag();
   tls: NodeTls | undefined;
   admin: AdminServer | undefined;
+  /** The writes of the start to the node's own directory. */
+  spaceWaits: SpaceWaits | undefined;
   readonly #roleCount: number;
 
   /** @param roleCount number of roles of the node, which has started when all of them run */
@@ -22,8 +25,11 @@ export class OpenNode {
 
   health(): HealthFact[] {
     const started = this.roles.length === this.#roleCount;
+    const step = this.spaceWaits?.isWaiting
+      ? 'the disk of metadata.log.dir is full'
+      : 'opening directories and listeners';
     return [
-      { name: 'start', ok: started, detail: started ? 'done' : 'opening directories and listeners' },
+      { name: 'start', ok: started, detail: started ? 'done' : step },
       ...this.roles.flatMap((role) => role.health()),
     ];
   }

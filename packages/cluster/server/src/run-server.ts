@@ -3,6 +3,7 @@ import module from 'node:module';
 import { setTimeout as delay } from 'node:timers/promises';
 import {
   DiskError,
+  isFullDisk,
   ListenError,
   type Logger,
   type LogLevel,
@@ -28,6 +29,7 @@ import {
 } from '@moldau/host';
 import { GrpcRpc } from '@moldau/host/grpc';
 import { PLATFORM, type StopSignal } from '@moldau/host/platform';
+import { SpaceWaits } from '@moldau/log';
 import { MetadataError } from '@moldau/metadata';
 import { ConfigError } from '@moldau/settings';
 import { type AdminSubject, startAdminServer } from './admin/admin-server.ts';
@@ -38,6 +40,7 @@ import { versionsText } from './admin/versions.ts';
 import { closeInTime, freeAdminPort, startsUnlessHanging } from './bounded-stop.ts';
 import { overruledDefaults } from './cluster-defaults.ts';
 import { planDescriptors, reviewDescriptors } from './descriptor-plan.ts';
+import { awaitSpace } from './full-disk.ts';
 import {
   allocateAllYoung,
   collectByAllMemory,
@@ -258,9 +261,11 @@ async function runNode(
       : await startAdminServer(config.listeners.admin.listen, subject);
     process.on('exit', atExit);
     const { openSegmentsMax } = descriptors;
-    const starting = startRoles(config, ports, open.roles, { stop: stopped.signal, openSegmentsMax }).then(() =>
-      announce(config, open, logger, supervisor),
-    );
+    const waits = new SpaceWaits(ports, config.nodeDir, stopped.signal);
+    open.spaceWaits = waits;
+    const starting = awaitSpace(ports, config.nodeDir, waits)
+      .then(() => startRoles(config, ports, open.roles, { stop: stopped.signal, openSegmentsMax }))
+      .then(() => waits.run(() => announce(config, open, logger, supervisor)));
     if (!(await startsUnlessHanging(stopping, starting, stop.requested))) {
       await freeAdminPort(open);
       return EXIT_CODE_STOP_TOO_SLOW;
@@ -268,8 +273,8 @@ async function runNode(
   } catch (error) {
     await open.close();
     process.off('exit', atExit);
-    if (!stopped.signal.aborted || !(error instanceof RpcError)) throw error;
-    logger.info('stopped before it had found the cluster');
+    if (!stopped.signal.aborted || !(error instanceof RpcError || isFullDisk(error))) throw error;
+    logger.info(isFullDisk(error) ? 'stopped before its disk had space' : 'stopped before it had found the cluster');
     return 0;
   }
   // A killed node would not write the compile cache at its exit, and its next start would compile everything again.

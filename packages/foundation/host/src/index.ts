@@ -3,6 +3,7 @@ export { retryWhileBusy, retryWhileBusySync } from './busy-files.ts';
 export { ConnectionGate, type ConnectionShares } from './connection-gate.ts';
 export { descriptorsMax } from './descriptors.ts';
 export { DirectoryObjectStore } from './directory-object-store.ts';
+export { diskError } from './disk-errors.ts';
 export { expose, type MetricFamilies, metricFamilies, sharedExposition } from './exposition.ts';
 export { type JwksOptions, JwksTokenVerifier } from './jwks-token-verifier.ts';
 export { isDamagedStore, loadLevel, openLevelStore } from './level-store.ts';

@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { readdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { DiskError, isError, type KeyValueChange, type KeyValueStore } from '@moldau/base';
+import { DiskError, isError, isFullDisk, type KeyValueChange, type KeyValueStore } from '@moldau/base';
 import type { Level } from 'level';
 import { diskError } from './disk-errors.ts';
 import type { Lane } from './disk-lanes.ts';
@@ -94,6 +94,9 @@ class LevelStore implements KeyValueStore {
   readonly #lane: Lane;
   /** LevelDB writes on several threads. Running one write at a time keeps them in the order of the calls. */
   #tail: Promise<unknown> = Promise.resolve();
+  /** After a write without space, LevelDB fails for good, or appends behind a torn record. Opening it again mends both. */
+  #lack: DiskError | undefined;
+  #iteratorCount = 0;
 
   constructor(directory: string, level: Level<string, Uint8Array>, platform: Platform, lane: Lane) {
     this.#directory = directory;
@@ -111,25 +114,39 @@ class LevelStore implements KeyValueStore {
       value === undefined ? ({ type: 'del', key } as const) : ({ type: 'put', key, value } as const),
     );
     const write = async (): Promise<void> => {
+      if (this.#lack !== undefined) await this.#reopen(this.#lack);
       await this.#level.batch(batch, { sync: options.sync });
       if (options.sync && !this.#platform.hasDurableLevelSync) await syncDirectory(this.#directory, this.#platform);
     };
     const written = this.#tail.then(() => this.#run('write', write));
-    this.#tail = written.catch(() => undefined);
+    this.#tail = written.catch((error: unknown) => {
+      if (isFullDisk(error)) this.#lack = error;
+    });
     return written;
   }
 
   async *entries(range: { readonly from: string; readonly to: string }): AsyncIterable<readonly [string, Uint8Array]> {
+    this.#iteratorCount++;
     try {
       yield* this.#level.iterator({ gte: range.from, lt: range.to });
     } catch (error) {
       throw diskError(error, this.#directory, 'iterate');
+    } finally {
+      this.#iteratorCount--;
     }
   }
 
   async close(): Promise<void> {
     await this.#tail;
     await this.#run('close', () => this.#level.close());
+  }
+
+  async #reopen(lack: DiskError): Promise<void> {
+    // Closing would end the iterators.
+    if (this.#iteratorCount > 0) throw lack;
+    await this.#level.close();
+    await this.#level.open();
+    this.#lack = undefined;
   }
 
   async #run<T>(what: string, task: () => Promise<T>): Promise<T> {

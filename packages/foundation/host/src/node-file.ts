@@ -41,6 +41,8 @@ export class NodeFile implements DiskFile {
   #writeCount = 0;
   #onWritesEnded: (() => void) | undefined;
   #closing: Promise<void> | undefined;
+  /** A sync has failed, and may have dropped earlier writes. The kernel tells that only once. */
+  #syncFailure: unknown;
 
   constructor(path: string, handle: FileHandle, { lane, platform, aligned, onClosed }: FileContext) {
     this.path = path;
@@ -83,7 +85,7 @@ export class NodeFile implements DiskFile {
   }
 
   sync(): Promise<void> {
-    return run(this.#lane, this.path, 'sync', () => this.#handle.datasync());
+    return run(this.#lane, this.path, 'sync', () => this.#datasync());
   }
 
   truncate(size: number): Promise<void> {
@@ -136,9 +138,19 @@ export class NodeFile implements DiskFile {
     this.#writeCount++;
     try {
       await this.#writeAll(this.#handle, position, parts);
-      await this.#handle.datasync();
+      await this.#datasync();
     } finally {
       if (--this.#writeCount === 0) this.#onWritesEnded?.();
+    }
+  }
+
+  async #datasync(): Promise<void> {
+    if (this.#syncFailure !== undefined) throw this.#syncFailure;
+    try {
+      await this.#handle.datasync();
+    } catch (error) {
+      this.#syncFailure = error;
+      throw error;
     }
   }
 

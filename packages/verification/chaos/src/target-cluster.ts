@@ -4,7 +4,6 @@ import { present } from '@moldau/base';
 import type { ClientSecurity } from '@moldau/client';
 import { LocalCluster, type NodePlan, withLocalBucket } from '@moldau/local-cluster';
 import { type ExitVerdict, judgeNodeExit } from './exits.ts';
-import { endOfFullDisk } from './faults/fill-disk.ts';
 import { mountSmallDisk, type SmallDisk } from './faults/small-disk.ts';
 import { Links } from './links/links.ts';
 import { localNodes, zoneOf } from './nodes/local-nodes.ts';
@@ -110,7 +109,7 @@ export async function onOwnCluster(
         onError: (node, message) => note(`  ${node}: ${message}`),
         onChange: (node, exit) => {
           links?.changed(node);
-          if (exit) onExit(endOfFullDisk(node, exit) ?? judgeNodeExit(node, exit));
+          if (exit) onExit(judgeNodeExit(node, exit));
         },
       },
     );

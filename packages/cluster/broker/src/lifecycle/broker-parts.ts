@@ -1,6 +1,7 @@
 import type { KeyValueStore, Logger, Ports } from '@moldau/base';
 import type { Coordinators } from '@moldau/coordinators';
 import type { Keys } from '@moldau/keys';
+import type { SpaceWaits } from '@moldau/log';
 import type { ClusterImage, MetadataStore } from '@moldau/metadata';
 import type { BrokerProblems, BrokerReports, BrokerSeries, BrokerTimeline, GroupLag } from '@moldau/monitoring';
 import type { StorageCoordination, Tiering } from '@moldau/object-storage';
@@ -43,6 +44,7 @@ export interface OpenedBroker {
   readonly store: MetadataStore;
   /** Holds the metadata, the roster of the directories and the timeline. */
   readonly keyValues: KeyValueStore;
+  readonly storeWaits: SpaceWaits;
   readonly directories: DataDirectories;
   readonly disks: DiskWatch;
   readonly ledger: MoveLedger;

@@ -67,6 +67,8 @@ export class Shutdown {
     // The kernel may keep a process whose disk hangs. Its successor needs the locks of the store and the other disks.
     for (const directory of parts.directories.opened)
       if (parts.disks.hangs(directory.path)) parts.disks.abandon(directory);
+    for (const directory of parts.directories.opened) directory.stopWaitingForSpace();
+    parts.storeWaits.stop();
     activation.stop();
     recurring.stop();
     parts.series.close();

@@ -1,3 +1,4 @@
+import { isShortage } from '@moldau/base';
 import type { LogDirectory, PartitionLog } from '@moldau/log';
 import { topicById } from '@moldau/metadata';
 import { reasonOf } from '../partitions/directories/data-directories.ts';
@@ -31,19 +32,19 @@ export class StorageEvents {
   }
 
   /**
-   * Called when a data directory has failed. Its replicas stay offline. Without any other directory the process stops,
-   * after the failure marker is written.
+   * Called when a data directory has failed. Its replicas are offline. Without any other directory the process stops
+   * after the failure marker is written, unless the cause is a shortage, after which the directory is opened again.
    */
   directoryFailed(directory: LogDirectory, reason: unknown, noted: Promise<void> = Promise.resolve()): void {
     const { directories, disks, logger, ports, replicas, timeline } = this.#parts;
     const { path } = directory;
-    const ifLost = directories.replaceCommand(path);
+    const ifLost = isShortage(reason) ? undefined : directories.replaceCommand(path);
     logger.error('data directory has failed; its replicas are offline', { path, err: reason, ifLost });
     const { events, sync } = timeline;
     events.diskFailed({ path, reason: reasonOf(reason) });
     replicas.directoryOffline(directory);
     // Only a broker that is stopping abandons its last disk.
-    if (directories.online.length > 0 || disks.isAbandoned(path)) return;
+    if (directories.online.length > 0 || isShortage(reason) || disks.isAbandoned(path)) return;
     // The event is the only trace of the cause that outlives this process.
     const recorded = sync === undefined ? noted : Promise.all([noted, sync.close()]);
     recorded.then(() => ports.stopProcess(reason)).catch(ports.stopProcess);

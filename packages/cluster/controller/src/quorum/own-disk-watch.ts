@@ -1,5 +1,5 @@
 import { durationText, type NodeId } from '@moldau/base';
-import { problemOf, REPORTED_STALL_MS, StallMeter } from '@moldau/metadata';
+import { FULL_DISK_STEP, problemOf, REPORTED_STALL_MS, StallMeter } from '@moldau/metadata';
 import type { ClusterProblem } from '@moldau/proto';
 import type { RaftLimits } from '@moldau/raft';
 
@@ -45,4 +45,20 @@ export function ownDiskProblems(
       nodeIds: [nodeId],
     }),
   ];
+}
+
+/** Returns the problem of a voter whose write waits for space. */
+export function fullDiskProblem({
+  nodeId,
+  directory,
+}: {
+  readonly nodeId: NodeId;
+  readonly directory: string;
+}): ClusterProblem {
+  return problemOf('voter-stalled', {
+    summary: `the disk of controller ${nodeId} is full`,
+    cause: `writes to ${directory} wait for space`,
+    nextStep: FULL_DISK_STEP,
+    nodeIds: [nodeId],
+  });
 }

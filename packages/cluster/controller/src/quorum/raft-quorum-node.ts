@@ -11,6 +11,7 @@ import {
   type RpcHandler,
   randomUuid,
 } from '@moldau/base';
+import { SpaceWaits } from '@moldau/log';
 import { PATIENCE_MS_MAX, VOTER_SILENT_MS } from '@moldau/metadata';
 import type { FeatureRange, QuorumMessage } from '@moldau/proto';
 import {
@@ -35,7 +36,7 @@ import { describeVoters, type Introduction, type VoterAddress } from './formatio
 import { FormationRunner } from './formation-runner.ts';
 import { fetchIntroduction, SLOW_ASK_TIMEOUT_MS } from './introduce.ts';
 import { fromWire } from './message-codec.ts';
-import { OwnDiskWatch, ownDiskProblems } from './own-disk-watch.ts';
+import { fullDiskProblem, OwnDiskWatch, ownDiskProblems } from './own-disk-watch.ts';
 import { PeerLinks } from './peer-links.ts';
 import { Predecessor } from './predecessor.ts';
 import { Proposals } from './proposals.ts';
@@ -94,6 +95,7 @@ export class RaftQuorumNode implements QuorumNode {
   readonly #limits: RaftLimits;
   readonly #listener: QuorumListener;
   readonly #storage: QuorumStorage;
+  readonly #spaceWaits: SpaceWaits;
   readonly #storageQueue: StorageQueue;
   readonly #timer: ElectionTimer;
   readonly #links: PeerLinks;
@@ -125,8 +127,9 @@ export class RaftQuorumNode implements QuorumNode {
     ports: QuorumPorts,
     config: RaftQuorumConfig,
     listener: QuorumListener,
-    disk: { readonly storage: QuorumStorage; readonly recovered: RecoveredState },
+    disk: { readonly storage: QuorumStorage; readonly recovered: RecoveredState; readonly waits: SpaceWaits },
   ) {
+    this.#spaceWaits = disk.waits;
     this.#ports = ports;
     this.#config = config;
     this.#limits = { ...RAFT_LIMITS, ...config.limits };
@@ -178,9 +181,13 @@ export class RaftQuorumNode implements QuorumNode {
   static async open(ports: QuorumPorts, config: RaftQuorumConfig, listener: QuorumListener): Promise<RaftQuorumNode> {
     const { nodeId, clusterId, logFileBytes } = config;
     const directory = `${config.directory}/quorum`;
-    const { snapshot, ...disk } = await QuorumStorage.open(ports, { directory, nodeId, clusterId, logFileBytes });
+    const waits = new SpaceWaits(ports, directory);
+    const { snapshot, ...disk } = await QuorumStorage.open(
+      { ...ports, disk: waits.disk() },
+      { directory, nodeId, clusterId, logFileBytes },
+    );
     if (snapshot !== undefined) listener.onSnapshot(snapshot.state);
-    return new RaftQuorumNode(ports, config, listener, disk);
+    return new RaftQuorumNode(waits.losingAtStop(ports), config, listener, { ...disk, waits });
   }
 
   /**
@@ -215,6 +222,7 @@ export class RaftQuorumNode implements QuorumNode {
   get problems(): QuorumNode['problems'] {
     const { waitedMs } = this.#storageQueue;
     const { patienceMs } = this.#listener;
+    if (this.#spaceWaits.isWaiting) return [fullDiskProblem(this.#config)];
     return ownDiskProblems(this.#config, { waitedMs, patienceMs, wallMs: this.#ports.clock.wallMs() });
   }
 
@@ -355,6 +363,7 @@ export class RaftQuorumNode implements QuorumNode {
     this.#timer.close();
     this.#lead(false);
     this.#links.close();
+    this.#spaceWaits.stop();
     // A formation must not write into the directory that takes the place of this one. `start` reports its failure.
     await Promise.allSettled([this.#forming]);
     await this.#storageQueue.close();

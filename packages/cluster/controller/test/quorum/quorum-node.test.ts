@@ -191,6 +191,33 @@ describe('leadership', () => {
 });
 
 describe('disk', () => {
+  test('nodes whose disks are full commit nothing, say so, and go on when there is space', async () => {
+    const world = await formed();
+    await world.run(async () => {
+      await world.commit('before');
+      const leader = await world.leaderReady();
+      for (const { disk } of world.nodes.values()) disk.capacityBytes = disk.usedBytes();
+      const outcome = Promise.allSettled([leader.node?.propose(utf8Encode('meanwhile')).committed]);
+      await world.pause(10_000);
+      expect(world.stops).toEqual([]);
+      expect(leader.state.data).toEqual(['before']);
+      expect(leader.node?.problems).toMatchObject([{ summary: `the disk of controller ${leader.nodeId} is full` }]);
+      // A stop does not wait for space.
+      await leader.node?.close();
+      world.losePower(leader.nodeId);
+      const starting = world.start(leader.nodeId);
+      await world.pause(5000);
+      for (const { disk } of world.nodes.values()) disk.capacityBytes = Infinity;
+      await Promise.all([starting, outcome]);
+      await world.commit('after');
+      expect((await world.leaderReady()).state.data.filter((each) => each !== 'meanwhile')).toEqual([
+        'before',
+        'after',
+      ]);
+      expect(world.stops).toEqual([]);
+    });
+  });
+
   test('acknowledged entries survive a power loss of all machines', async () => {
     const world = await formed();
     await world.run(async () => {

@@ -15,8 +15,8 @@ const STALE_MS = 1000;
 const WRITES_PER_BYTE = 2;
 
 /**
- * Estimates how much can be appended before the disk is too full. Appends are then rejected early: a failed write of the
- * journal would take the whole directory offline.
+ * Estimates how much can be appended before the disk is too full. Appends are then rejected early: without any space, even
+ * the checkpoints and deletions that would free some have to wait.
  */
 export class FreeSpace {
   readonly #disk: Disk;

@@ -24,6 +24,7 @@ import { StateFiles } from '../partition/state-files.ts';
 import { replaceRedundantFile } from '../redundant-file.ts';
 import type { RefillOutcome, RefillSource } from '../refill/refill-types.ts';
 import { SegmentStore } from '../segment/segment-store.ts';
+import { SpaceWaits } from '../space-waits.ts';
 import { CHECKPOINT_FILE_NAME, encodeCheckpoint, NO_SHARED_FILE } from './checkpoint-file.ts';
 import { Checkpointer } from './checkpointer.ts';
 import { Cleaner, type CleanerLimits } from './cleaner.ts';
@@ -88,6 +89,7 @@ export class LogDirectory {
   readonly strays: Strays;
   readonly #core: DirectoryCore;
   readonly #lock: DiskLock;
+  readonly #waits: SpaceWaits;
   readonly #checkpoints: Checkpointer;
   readonly #scrubber: Scrubber;
   readonly #cleaner: Cleaner;
@@ -108,7 +110,8 @@ export class LogDirectory {
   #isClosing = false;
   #isClosed = false;
 
-  private constructor(core: DirectoryCore, lock: DiskLock, opened: Opened) {
+  private constructor(core: DirectoryCore, lock: DiskLock, waits: SpaceWaits, opened: Opened) {
+    this.#waits = waits;
     this.#core = core;
     this.#lock = lock;
     this.#logs = opened.logs;
@@ -152,10 +155,17 @@ export class LogDirectory {
         else opening.failure = err;
       },
     });
-    const core = new DirectoryCore(ports, { ...options, directIoBlockBytes: lock.directIoBlockBytes }, events);
+    const waits = new SpaceWaits(ports, options.path);
+    // A directory that cannot be opened is tried again later, and must not keep the broker's other ones waiting.
+    const disk = waits.disk(() => opening.isDone);
+    const core = new DirectoryCore(
+      { ...ports, disk },
+      { ...options, directIoBlockBytes: lock.directIoBlockBytes },
+      events,
+    );
     try {
       const opened = await openLocked(core, options);
-      const directory = new LogDirectory(core, lock, opened);
+      const directory = new LogDirectory(core, lock, waits, opened);
       await directory.#start(opened.recovered);
       if (opening.failure !== undefined) throw opening.failure;
       opening.isDone = true;
@@ -170,9 +180,9 @@ export class LogDirectory {
     }
   }
 
-  /** Whether flushes wait for a new file of the journal. */
+  /** Whether flushes wait for a new file of the journal, and not for space. */
   get isRollingJournal(): boolean {
-    return this.#core.frames.isRolling;
+    return this.#core.frames.isRolling && !this.#waits.isWaiting;
   }
 
   /** Whether the controller knows the {@link verdict}: what this start found out about the last run. */
@@ -192,6 +202,11 @@ export class LogDirectory {
   /** Takes the directory offline, as a failed write does. */
   fail(reason: DiskError): void {
     this.#core.fail(reason);
+  }
+
+  /** Lets writes fail that find no space, because the broker stops. The directory then goes offline. */
+  stopWaitingForSpace(): void {
+    this.#waits.stop();
   }
 
   get(topicId: TopicId, partition: PartitionId): PartitionLog | undefined {
@@ -488,6 +503,7 @@ export class LogDirectory {
   async close(options: { readonly clean: boolean }): Promise<void> {
     if (this.#isClosed) return;
     this.#isClosing = true;
+    this.#waits.stop();
     this.#checkpoints.prepareStop();
     if (this.#move !== undefined) {
       this.#move.cancel(this.#core.ended()?.message ?? `${this.path} is being closed`);

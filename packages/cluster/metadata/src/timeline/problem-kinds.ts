@@ -128,6 +128,10 @@ const NEXT_STEPS: { readonly [K in ProblemKind]?: string } = {
   overloaded: 'raise its CPU limit, free its machine of other work, or lower the load',
 };
 
+/** Why a data directory is offline that needs only space. */
+export const FULL_DISK_CAUSE = 'its disk is full';
+export const FULL_DISK_STEP = 'free some space on that disk, or enlarge it; the node then goes on by itself';
+
 /** Returns a problem with the usual severity and next step of its kind, unless the fields have others. */
 export function problemOf(kind: ProblemKind, fields: Partial<ClusterProblem>): ClusterProblem {
   const isWarning = ORDER.indexOf(kind) >= ERRORS.length;

@@ -10,6 +10,8 @@ import {
   brokersText,
   type ClusterImage,
   type EventKind,
+  FULL_DISK_CAUSE,
+  FULL_DISK_STEP,
   inSyncMinimum,
   isDemotedIn,
   isReplicaOffline,
@@ -123,7 +125,10 @@ function ofBrokers({ image, timeline, starts }: ProblemSources): ClusterProblem[
     if (broker.offlineDirectories.length > 0 || withOffline.has(brokerId)) {
       const event = disks.get(brokerId);
       const summary = event?.summary ?? `a data directory of broker ${brokerId} is offline`;
-      problems.push(problemOf('disk-offline', { summary, ...aboutBroker(brokerId), ...sinceOf(undefined, event) }));
+      const advice = event?.cause === FULL_DISK_CAUSE && { nextStep: FULL_DISK_STEP };
+      problems.push(
+        problemOf('disk-offline', { summary, ...advice, ...aboutBroker(brokerId), ...sinceOf(undefined, event) }),
+      );
     }
     return problems;
   });
@@ -202,7 +207,7 @@ function ofPartitions({ image, timeline, starts }: ProblemSources, subject: Sele
         fenced.length === 0 &&
         demoted.length > 0 && { nextStep: `see why it is demoted: moldau why broker ${demoted[0]}` }),
       ...(fenced.length === 0 &&
-        diskless.length > 0 && { nextStep: `repair or replace that directory: see moldau why broker ${diskless[0]}` }),
+        diskless.length > 0 && { nextStep: `see why that directory is offline: moldau why broker ${diskless[0]}` }),
     });
     const found = getOrCreate(alike, `${problem.summary}\n${why}`, () => ({ problem, topics: new AffectedTopics() }));
     found.problem = { ...found.problem, ...earlierSince(found.problem, problem) };

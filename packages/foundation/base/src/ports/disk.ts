@@ -76,7 +76,8 @@ export interface DiskFile {
   sync(): Promise<void>;
   /**
    * Writes like {@link write} and makes these bytes durable in one step. It does not make earlier writes durable. After
-   * a rejection their state is unknown, as with {@link sync}.
+   * a rejection their state is unknown. They may be written again: if earlier writes are lost too, that fails as well,
+   * or the next {@link sync} does.
    *
    * @param io `direct`: the bytes may bypass the page cache. They must be whole blocks of
    *   {@link DiskLock.directIoBlockBytes} within the size of the file
@@ -123,6 +124,10 @@ export class DiskError extends Error {
 /** Whether space or descriptors have run out. The disk is then sound, and all that was durable is still there. */
 export function isShortage(error: unknown): boolean {
   return error instanceof DiskError && (error.code === 'ENOSPC' || error.code === 'EMFILE');
+}
+
+export function isFullDisk(error: unknown): error is DiskError {
+  return error instanceof DiskError && error.code === 'ENOSPC';
 }
 
 /** Whether the error says that a file or directory does not exist. */

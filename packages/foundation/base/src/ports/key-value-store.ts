@@ -10,7 +10,10 @@ export interface KeyValueChange {
  */
 export interface KeyValueStore {
   get(key: string): Promise<Uint8Array | undefined>;
-  /** Atomic. With `sync`, this write and all earlier ones are durable when the promise resolves. */
+  /**
+   * Atomic. With `sync`, this write and all earlier ones are durable when the promise resolves. After ENOSPC it may be
+   * made again, and reads may fail until it has succeeded.
+   */
   write(changes: readonly KeyValueChange[], options: { readonly sync: boolean }): Promise<void>;
   /** Yields the entries with `from <= key < to` in order, as they were when iteration began. */
   entries(range: { readonly from: string; readonly to: string }): AsyncIterable<readonly [string, Uint8Array]>;

@@ -1,8 +1,6 @@
-import { closeSync, existsSync, openSync, rmSync, statfsSync, writeSync } from 'node:fs';
+import { closeSync, openSync, rmSync, statfsSync, writeSync } from 'node:fs';
 import path from 'node:path';
-import { EXIT_CODE_STOPPED } from '@moldau/host';
-import type { NodeExit, NodeProcess } from '@moldau/local-cluster';
-import type { ExitVerdict } from '../exits.ts';
+import type { NodeProcess } from '@moldau/local-cluster';
 import { logDirectory } from '../nodes/log-directories.ts';
 import type { FaultSpec } from '../scenarios/scenario.ts';
 import type { FaultContext } from './fault-context.ts';
@@ -11,8 +9,6 @@ type FullSpec = Extract<FaultSpec, { kind: 'disk-full' }>;
 
 const MIB = 1024 * 1024;
 const CHUNK = Buffer.alloc(MIB);
-/** A bug has the same exit code, but another last line in the log. */
-const STOPS_WITHOUT_SPACE = /ENOSPC.*"event":"process stops"/;
 
 /** Fills the broker's disk with another file, and later deletes the file. */
 export async function fillDisk({ node, freeMiB, forMs }: FullSpec, context: FaultContext): Promise<void> {
@@ -26,16 +22,7 @@ export async function fillDisk({ node, freeMiB, forMs }: FullSpec, context: Faul
   } finally {
     rmSync(file, { force: true });
   }
-  // A broker stops when its only disk fails, and has to be started again.
-  if (cluster.node(node).pid === undefined) cluster.start(node);
   await cluster.untilReady([node]);
-}
-
-/** Accepts the end of a broker whose only disk is being filled. Returns undefined for any other end. */
-export function endOfFullDisk(node: NodeProcess, { code }: NodeExit): ExitVerdict | undefined {
-  return code === EXIT_CODE_STOPPED && existsSync(ballastOf(node)) && STOPS_WITHOUT_SPACE.test(node.lastWords)
-    ? { result: 'kept', detail: `${node.plan.name} ended because its only disk is full` }
-    : undefined;
 }
 
 function ballastOf({ plan }: NodeProcess): string {

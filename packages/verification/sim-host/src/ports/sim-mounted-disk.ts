@@ -160,6 +160,8 @@ class MountedFile implements DiskFile {
   readonly #disk: SimDisk;
   readonly #mounted: MountedDisk;
   readonly #node: FileNode;
+  /** The sync of a durable write has failed, and has dropped earlier writes too. */
+  #durableFailure: unknown;
   #open = true;
 
   constructor(disk: SimDisk, mounted: MountedDisk, path: string, node: FileNode) {
@@ -213,7 +215,11 @@ class MountedFile implements DiskFile {
       this.#disk.directWriteCount++;
     }
     await this.write(position, parts);
-    await this.sync();
+    if (this.#durableFailure !== undefined) throw this.#durableFailure;
+    await this.sync().catch((error: unknown) => {
+      this.#durableFailure = error;
+      throw error;
+    });
   }
 
   truncate(size: number): Promise<void> {

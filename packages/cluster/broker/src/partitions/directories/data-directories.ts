@@ -1,6 +1,7 @@
 import {
   type DirectoryId,
   DiskError,
+  isFullDisk,
   isShortage,
   type Logger,
   type PartitionId,
@@ -9,7 +10,7 @@ import {
   topicPartitionKey,
 } from '@moldau/base';
 import { DirectoryRejectedError, type LogDirectory } from '@moldau/log';
-import type { DirectoryClaims } from '@moldau/metadata';
+import { type DirectoryClaims, FULL_DISK_CAUSE } from '@moldau/metadata';
 import type { BrokerConfig } from '../../config.ts';
 import type { DirectoryRoster, KnownDirectory } from './directory-roster.ts';
 
@@ -287,9 +288,13 @@ export class DataDirectories {
     for (const [path, { isEmpty }] of this.#rejections) {
       if (isEmpty && this.#mayBeNew(path)) failure = (await this.#tryOpen(path, false)) ?? failure;
     }
-    if (this.#opened.length === 0) throw this.#withAdvice(failure);
+    // A full disk is sound. The broker starts without it, so that the cluster can say why its replicas are offline.
+    const awaitsSpace = this.offline.some(
+      ({ directoryId, reason }) => directoryId !== '' && reason === FULL_DISK_CAUSE,
+    );
+    if (this.#opened.length === 0 && !awaitsSpace) throw this.#withAdvice(failure);
     for (const { directoryId, path, reason } of this.offline) {
-      const ifLost = this.replaceCommand(path === '' ? directoryId : path);
+      const ifLost = reason === FULL_DISK_CAUSE ? undefined : this.replaceCommand(path === '' ? directoryId : path);
       this.#logger.error('data directory is unavailable; its replicas are offline', {
         directoryId,
         path,
@@ -391,12 +396,8 @@ export class DataDirectories {
   }
 }
 
-function isFull(error: unknown): boolean {
-  return error instanceof DiskError && error.code === 'ENOSPC';
-}
-
 /** Returns why a directory is offline, for people. */
 export function reasonOf(error: unknown): string {
-  if (isFull(error)) return 'its disk is full';
+  if (isFullDisk(error)) return FULL_DISK_CAUSE;
   return error instanceof Error ? error.message : String(error);
 }

@@ -1,5 +1,6 @@
 import { errorNumber } from '@moldau/base';
 import { partitionOf } from '@moldau/metadata';
+import { ApiService, type ClusterProblem, DescribeProblemsRequest } from '@moldau/proto';
 import { expect, test } from 'vitest';
 import { BrokerWorld, batchOf } from '../../support/broker-world.ts';
 
@@ -108,22 +109,100 @@ test('full disk: with all disks full, one leader stays, explains what to do, and
   expect(await world.producer(leaderId()).produce(topicId, [VALUE])).toMatchObject({ errorCode: 0 });
 });
 
-test('full disk: a completely full disk stops its broker, but no acknowledged record is lost', async () => {
+test('full disk: a follower without a byte left leaves the ISR, and returns by itself', async () => {
   const [world, topicId] = await open('nothing left');
   const producer = world.producer(1);
   for (let batch = 0; batch < 20; batch++) await producer.produce(topicId, [VALUE]);
   leave(world, 3, 0);
-  const correlation = producer.send(topicId, batchOf([VALUE]));
-  await expect(producer.answer(correlation)).rejects.toThrow('ENOSPC');
-  world.failures.length = 0;
-  expect(await producer.answer(correlation)).toMatchObject({ errorCode: 0 });
+  expect(await producer.produce(topicId, [VALUE])).toMatchObject({ errorCode: 0 });
   expect(world.replica(1, topicId)?.isr).toEqual([1, 2]);
   await readAll(world, 1, topicId, 21);
   leave(world, 3, Infinity);
-  await world.startBroker(3);
   await world.until(() => world.replica(1, topicId)?.isr.length === 3);
   expect(world.replica(3, topicId)).toMatchObject({ flushedEnd: 21, startOffset: 0 });
 });
+
+/** One broker with 20 records, whose disk then loses its last byte while the 21st is written. */
+async function filledUp(
+  seed: string,
+): Promise<{ world: BrokerWorld; topicId: string; late: () => number | undefined }> {
+  const world = new BrokerWorld(seed, { log: LOG, keepsTimeline: true, seriesStepMs: 10_000 });
+  await world.open(1);
+  const topicId = world.controller.createTopic('t', [[1]], { 'retention.ms': '-1' });
+  await world.until(() => world.replica(1, topicId)?.serves === true);
+  const producer = world.producer(1);
+  for (let batch = 0; batch < 20; batch++) await producer.produce(topicId, [VALUE]);
+  leave(world, 1, 0);
+  const correlation = producer.send(topicId, batchOf([VALUE]), { timeoutMs: 600_000 });
+  // The broker's copy of the metadata is on the same disk.
+  world.controller.setConfig('t', 'retention.bytes', '1000000000');
+  await world.run(30_000);
+  return { world, topicId, late: () => producer.results.get(correlation)?.errorCode };
+}
+
+async function problemsOf(world: BrokerWorld): Promise<readonly ClusterProblem[]> {
+  const channel = world.client.rpc.connect('broker-1:19100', { purpose: 'client', clientId: 'test' });
+  const asked = channel.call(ApiService.describeProblems, DescribeProblemsRequest.create({}), { timeoutMs: 5000 });
+  return (await world.settle(asked)).problems;
+}
+
+test('full disk: the only disk without a byte left refuses writes, serves reads, is called full, and recovers', async () => {
+  const { world, topicId, late } = await filledUp('only disk');
+  expect(late()).toBeUndefined();
+  expect(await world.producer(1).produce(topicId, [VALUE])).toMatchObject({ errorCode: STORAGE_ERROR });
+  await readAll(world, 1, topicId, 20);
+  const problems = await problemsOf(world);
+  expect(problems.map(({ summary }) => summary).sort()).toEqual([
+    'the disk of broker 1 is full, and takes no more records',
+    'the disk with the metadata of broker 1 is full',
+  ]);
+  leave(world, 1, Infinity);
+  await world.run(2000);
+  expect(late()).toBe(0);
+  expect(await world.producer(1).produce(topicId, [VALUE])).toMatchObject({ errorCode: 0, baseOffset: 21 });
+  await world.run(20_000);
+  expect(await problemsOf(world)).toEqual([]);
+  world.kill(1);
+  world.node(1).disk.losePower();
+  await world.startBroker(1);
+  await world.until(() => world.replica(1, topicId)?.serves === true);
+  await readAll(world, 1, topicId, 22);
+});
+
+test('full disk: a broker stops without waiting for space, and its next start waits', async () => {
+  const { world, topicId, late } = await filledUp('stop and start');
+  const closing = world.broker(1).close();
+  await world.run(2000);
+  await world.settle(closing);
+  expect(late()).not.toBe(0);
+  world.kill(1);
+  world.client.timers.after(30_000, () => leave(world, 1, Infinity));
+  await world.startBroker(1);
+  await world.until(() => world.replica(1, topicId)?.serves === true);
+  expect(world.replica(1, topicId)?.flushedEnd).toBeGreaterThanOrEqual(20);
+});
+
+test.for(['at a start', 'in a sync'])(
+  'full disk: the only directory that finds no space %s is offline and called full, until it returns',
+  async (when) => {
+    const { world, topicId } = await filledUp(when);
+    leave(world, 1, Infinity);
+    await world.run(2000);
+    if (when === 'at a start') world.kill(1);
+    const operation = when === 'at a start' ? 'write' : 'sync';
+    const end = world.node(1).disk.inject({ operation, pathPart: '/data/log', code: 'ENOSPC', count: Infinity });
+    if (when === 'at a start') await world.startBroker(1);
+    expect((await world.producer(1).produce(topicId, [VALUE])).errorCode).not.toBe(0);
+    await world.run(15_000);
+    expect((await problemsOf(world)).find(({ kind }) => kind === 'disk-offline')).toMatchObject({
+      cause: 'its disk is full',
+      nextStep: 'free some space on that disk, or enlarge it; the node then goes on by itself',
+    });
+    end();
+    await world.until(() => world.replica(1, topicId)?.serves === true, 15_000);
+    expect(world.replica(1, topicId)?.flushedEnd).toBeGreaterThanOrEqual(21);
+  },
+);
 
 test('full disk: a follower leaves the ISR at once, and joins it again when there is space', async () => {
   const [world, topicId] = await open('follower is full');
@@ -147,12 +226,11 @@ test('full disk: brokers that share a full disk are not damaged and keep their r
   for (let batch = 0; batch < 20; batch++) await producer.produce(topicId, [VALUE]);
   for (const id of [1, 2, 3]) leave(world, id, 0);
   producer.send(topicId, batchOf([VALUE]));
-  await expect(world.until(() => false, 3000)).rejects.toThrow('ENOSPC');
+  await world.run(3000);
   for (const id of [1, 2, 3]) {
     world.kill(id);
     leave(world, id, Infinity);
   }
-  world.failures.length = 0;
   await world.run(6000);
   for (const id of [1, 2, 3]) await world.startBroker(id);
   await world.until(() => [1, 2, 3].some((id) => world.replica(id, topicId)?.isr.length === 3));
