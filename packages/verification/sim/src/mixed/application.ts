@@ -70,7 +70,8 @@ export class ListingApplication {
   async #supervise(client: Client, ports: Ports): Promise<void> {
     for (; ; await sleep(ports, RETRY_MS)) {
       try {
-        await this.#watch(await listing().run({ ...OPTIONS, client }), ports);
+        // Retention may overtake it. The audit still asks for every input that retention may not remove.
+        await this.#watch(await listing().run({ ...OPTIONS, client, onOffsetOutOfRange: 'earliest' }), ports);
       } catch (error) {
         // The audit fails if no later start gets further.
         if (!(error instanceof MoldauError || error instanceof TopologyError)) throw error;
