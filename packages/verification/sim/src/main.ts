@@ -27,6 +27,7 @@ import { emptyQueueCoverage, QUEUE_SUMS_MIN } from './mixed/queues/queue-coverag
 import { FAULT_KINDS, mayDraw, TIERED_FAULT_KINDS } from './options.ts';
 import { Places } from './places.ts';
 import type { PartitionCounts, SeedResult } from './run-seed.ts';
+import { gridCells, runGrid } from './sick-grid/grid.ts';
 import { emptyTierCoverage, TIER_SUMS_MIN } from './tiering.ts';
 
 const FRESH_SEED_END = 2 ** 31;
@@ -233,6 +234,12 @@ async function main(args: readonly string[]): Promise<boolean> {
       return writeTable(import.meta.filename, command, say);
     case 'requests':
       return sendRequests(import.meta.filename, command, say);
+    case 'grid': {
+      const cells = gridCells(command.cells ?? '');
+      if (cells.length === 0) throw new UsageError(`no cell of the grid has "${command.cells}" in its name`);
+      await runGrid(cells, command, say);
+      return true;
+    }
     case 'nightly': {
       const areServed = await sendRequests(
         import.meta.filename,

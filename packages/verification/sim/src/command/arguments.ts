@@ -17,7 +17,8 @@ export interface Command {
     | 'planted'
     | 'all-planted'
     | 'table'
-    | 'requests';
+    | 'requests'
+    | 'grid';
   readonly seedStart: number;
   /** Exclusive. */
   readonly seedEnd: number;
@@ -49,6 +50,8 @@ export interface Command {
   readonly choice?: string;
   /** The share of the bugs that `--all-planted` takes. */
   readonly slice?: Slice;
+  /** The text that the names of the cells of `--grid` must contain. */
+  readonly cells?: string;
 }
 
 /** An invalid command line. */
@@ -67,6 +70,7 @@ const USAGE = `usage: npm run sim -- one of
   --ci                   run the fixed seeds, 1 to ${ORDINARY_SEEDS_CI}, and a few tiered ones, mixed ones and ones with units, jobs or lasting faults
   --further CHOICE       run a few seeds of all kinds that follow from this text, such as a commit
   --requests COUNT [--seed N] [--trace]  send generated requests with boundary values, in new seeds or from seed N on
+  --grid [--cells TEXT] [--seeds A..B]  print the outages and wrong demotions of sick parts, or of those named so
 and  --only KIND[,KIND]  inject only these kinds of faults: ${TIERED_FAULT_KINDS.join(', ')}
      --planted BUG       with --seed or --seeds: enable this bug
      --slice K/N         with --all-planted: take the Kth of N shares of the bugs
@@ -84,6 +88,7 @@ and  --only KIND[,KIND]  inject only these kinds of faults: ${TIERED_FAULT_KINDS
      --workers N         run N seeds at a time, instead of one per core`;
 
 const SEEDS_MAX_PLANTED = 1_000;
+const SEEDS_GRID = 2;
 const MINUTES_DEFAULT = 1;
 const SEEDS_NIGHTLY = 10_000;
 const MINUTES_NIGHTLY = 600;
@@ -155,6 +160,13 @@ export function parseCommand(args: readonly string[], freshSeed: number): Comman
     ...common,
   });
   if (values.slice !== undefined && !values['all-planted']) throw new UsageError('--slice needs --all-planted');
+  if (values.cells !== undefined && !values.grid) throw new UsageError('--cells needs --grid');
+  if (values.grid) {
+    checkAlone(values, 'grid', ['cells', 'seeds']);
+    const [start, end] = [Number(range?.[1] ?? 1), Number(range?.[2] ?? SEEDS_GRID) + 1];
+    if (end <= start) throw new UsageError(`--seeds ${seeds} names no seed`);
+    return { ...command('grid', start, end), cells: values.cells ?? '' };
+  }
   if (values.further !== undefined) {
     checkAlone(values, 'further', ['workers']);
     return { ...command('further', 0, 0), choice: values.further };
@@ -219,12 +231,14 @@ type Values = Readonly<
       | 'workers'
       | 'further'
       | 'slice'
+      | 'cells'
       | 'histories',
       string
     > &
       Record<
         | 'all-planted'
         | 'table'
+        | 'grid'
         | 'ci'
         | 'trace'
         | 'nightly'
@@ -271,6 +285,8 @@ function parse(args: readonly string[]): { readonly values: Values } {
     workers: text,
     further: text,
     slice: text,
+    grid: flag,
+    cells: text,
   };
   try {
     return parseArgs({ args: [...args], options });
