@@ -44,3 +44,38 @@ export class Backoff {
     this.#failures = 0;
   }
 }
+
+const FORGIVEN_AFTER_MS = 600_000;
+
+/** The time for which a node stays out after a lapse. It doubles with each lapse, and starts again after a calm time. */
+export class DoublingDelay {
+  readonly #bounds: BackoffBounds;
+  readonly #forgivenAfterMs: number;
+  #lapses = 0;
+
+  constructor(bounds: BackoffBounds, forgivenAfterMs: number = FORGIVEN_AFTER_MS) {
+    this.#bounds = bounds;
+    this.#forgivenAfterMs = forgivenAfterMs;
+  }
+
+  /** The delay after the last lapse; 0 before the first. */
+  get ms(): number {
+    return this.#lapses === 0 ? 0 : exponentialBackoffMs(this.#bounds, this.#lapses);
+  }
+
+  /** Whether all lapses are forgotten after this time without one. */
+  forgives(calmMs: number): boolean {
+    return calmMs >= this.#forgivenAfterMs;
+  }
+
+  /** Counts a lapse that follows this time without one, and returns its delay. */
+  raise(calmMs: number): number {
+    this.#lapses = this.forgives(calmMs) ? 1 : this.#lapses + 1;
+    return this.ms;
+  }
+
+  /** Forgets the lapses above this number. */
+  excuse(lapsesMax: number): void {
+    this.#lapses = Math.min(this.#lapses, lapsesMax);
+  }
+}

@@ -11,7 +11,7 @@ export {
 } from './address.ts';
 export { bytesText, counted, durationText } from './amounts.ts';
 export { assert, InvariantError, present, unreachable } from './assert.ts';
-export { Backoff, type BackoffBounds, exponentialBackoffMs, withJitter } from './backoff.ts';
+export { Backoff, type BackoffBounds, DoublingDelay, exponentialBackoffMs, withJitter } from './backoff.ts';
 export { base64Decode, base64Encode } from './bytes/base64.ts';
 export { checkedText, encodeChecked, isBytes, textProblem } from './bytes/checked.ts';
 export { byteLength, bytesEqual, concatBytes, ownBytes } from './bytes/concat.ts';

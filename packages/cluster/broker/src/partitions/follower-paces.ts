@@ -1,4 +1,4 @@
-import { exponentialBackoffMs, getOrCreate, type NodeId } from '@moldau/base';
+import { DoublingDelay, getOrCreate, type NodeId } from '@moldau/base';
 
 // What a broker knows about the speed of its followers, over all partitions that it leads: how long each may keep
 // acknowledgements waiting, and when one that was too slow may return. This code does not wait or read a clock.
@@ -16,8 +16,6 @@ const RISE_WEIGHT = 1 / 8;
 const FALL_WEIGHT = 1 / 2;
 /** The delay before a slow follower returns. It doubles each time. */
 const RETURN_DELAY = { msMin: 1000, msMax: 60_000 } as const;
-/** The delay starts again at its minimum for a follower that has stayed this long. */
-const FORGIVEN_AFTER_MS = 600_000;
 /** The limit of a demoted follower where no other follower leaves for being slow. */
 const DEMOTED_SLOW_MS_MAX = 300;
 
@@ -26,8 +24,7 @@ class Pace {
   typicalMs: number | undefined;
   /** The longest recent lag that was within the limit. */
   peakMs = 0;
-  /** How often it has left since it was last forgiven. */
-  departures = 0;
+  readonly delay = new DoublingDelay(RETURN_DELAY);
   /** It has not reported since it left. */
   isSilent = false;
   returnMs = Number.NEGATIVE_INFINITY;
@@ -63,7 +60,7 @@ export class FollowerPaces {
 
   /** Returns the delay that follows the follower's last departure. */
   returnDelayMs(brokerId: NodeId): number {
-    return exponentialBackoffMs(RETURN_DELAY, this.#pace(brokerId).departures);
+    return this.#pace(brokerId).delay.ms;
   }
 
   /** A follower has answered the acceptance of a subscription. That shows its distance before any record does. */
@@ -90,7 +87,7 @@ export class FollowerPaces {
   left(brokerId: NodeId, nowMs: number): boolean {
     const pace = this.#pace(brokerId);
     const isNew = !pace.isSilent && nowMs >= pace.returnMs;
-    if (isNew) pace.departures = nowMs - pace.returnMs >= FORGIVEN_AFTER_MS ? 1 : pace.departures + 1;
+    if (isNew) pace.delay.raise(nowMs - pace.returnMs);
     pace.isSilent = true;
     // No report may come: the only partition in which it lacks records may get another leader.
     pace.returnMs = nowMs + RETURN_DELAY.msMax;
@@ -99,7 +96,7 @@ export class FollowerPaces {
 
   /** Keeps the delays short while this broker is overloaded itself, so that the followers return soon after that. */
   excuse(): void {
-    for (const pace of this.#paces.values()) pace.departures = Math.min(pace.departures, 2);
+    for (const pace of this.#paces.values()) pace.delay.excuse(2);
   }
 
   /** Called periodically. @param stalledMs how late this call is */

@@ -2,7 +2,7 @@
  * Keeps a broker fenced whose session expires again and again, until its heartbeats are steady. Each return and each
  * fencing is work for all nodes. Pure: fed with events and the time.
  */
-import { exponentialBackoffMs, type NodeId } from '@moldau/base';
+import { DoublingDelay, type NodeId } from '@moldau/base';
 import { type BrokerState, type ClusterImage, hasReplica, inSyncMinimum, partitionProblems } from '@moldau/metadata';
 
 /** Time of steady heartbeats before a return. The maximum bounds the recovery after an overload. */
@@ -15,9 +15,9 @@ const FORGIVEN_AFTER_MS = 120_000;
 type Run = Pick<BrokerState, 'brokerId' | 'brokerEpoch'>;
 
 interface Expiries extends Run {
-  readonly count: number;
+  /** The first expiry does not raise it. */
+  readonly steady: DoublingDelay;
   readonly lastMs: number;
-  readonly steadyMs: number;
   heardMs: number;
   returnMs: number;
   /** When its heartbeats last resumed after a gap that did not end its session. */
@@ -30,10 +30,11 @@ export class FencingBackoff {
   /** Counts an expired session. Returns for how long the heartbeats must be steady; 0 the first time. */
   expired({ brokerId, brokerEpoch }: Run, nowMs: number): number {
     const known = this.#expiries.get(brokerId);
-    const count = known?.brokerEpoch === brokerEpoch && nowMs - known.lastMs < FORGIVEN_AFTER_MS ? known.count + 1 : 1;
-    const steadyMs = count === 1 ? 0 : exponentialBackoffMs(STEADY, count - 1);
+    const isRepeated = known?.brokerEpoch === brokerEpoch && !known.steady.forgives(nowMs - known.lastMs);
+    const steady = isRepeated ? known.steady : new DoublingDelay(STEADY, FORGIVEN_AFTER_MS);
+    const steadyMs = isRepeated ? steady.raise(nowMs - known.lastMs) : 0;
     const times = { lastMs: nowMs, heardMs: nowMs, returnMs: nowMs + steadyMs, resumedMs: Number.NEGATIVE_INFINITY };
-    this.#expiries.set(brokerId, { brokerId, brokerEpoch, count, steadyMs, ...times });
+    this.#expiries.set(brokerId, { brokerId, brokerEpoch, steady, ...times });
     return steadyMs;
   }
 
@@ -41,7 +42,7 @@ export class FencingBackoff {
   admits(image: ClusterImage, { brokerId, brokerEpoch }: Run, nowMs: number): boolean {
     const known = this.#expiries.get(brokerId);
     if (known?.brokerEpoch !== brokerEpoch) return true;
-    if (nowMs - known.heardMs > GAP_MS_MAX) known.returnMs = nowMs + known.steadyMs;
+    if (nowMs - known.heardMs > GAP_MS_MAX) known.returnMs = nowMs + known.steady.ms;
     known.heardMs = nowMs;
     return nowMs >= known.returnMs || isNeeded(image, brokerId);
   }
@@ -57,7 +58,7 @@ export class FencingBackoff {
   /** Whether a broker has returned from an expired session, and its heartbeats have just had a gap again. */
   isUnsteady({ brokerId, brokerEpoch, fenced }: BrokerState, nowMs: number): boolean {
     const known = this.#expiries.get(brokerId);
-    if (fenced || known?.brokerEpoch !== brokerEpoch || nowMs - known.lastMs >= FORGIVEN_AFTER_MS) return false;
+    if (fenced || known?.brokerEpoch !== brokerEpoch || known.steady.forgives(nowMs - known.lastMs)) return false;
     return nowMs - known.heardMs > GAP_MS_MAX || nowMs - known.resumedMs < STEADY.msMax;
   }
 }

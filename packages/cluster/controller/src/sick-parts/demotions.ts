@@ -5,7 +5,7 @@
  *   healthy ──late, awaited or waiting──> suspect ──found sick──> demoted ──healthy for its delay──> healthy
  *      ^───────no stall for a while─────────┘
  */
-import { type BrokerEpoch, exponentialBackoffMs, type NodeId, present } from '@moldau/base';
+import { type BrokerEpoch, DoublingDelay, type NodeId, present } from '@moldau/base';
 import {
   type ClusterImage,
   countCopies,
@@ -22,8 +22,6 @@ import { demotedDomainsMax, type PastBreaks, type Sickness, type Witness, weighS
 
 /** The time of health before a broker is reinstated. It doubles with each demotion. */
 const DELAY = { msMin: 2_000, msMax: 60_000 } as const;
-/** The delay starts again at its minimum after this time without a demotion. */
-const FORGIVEN_AFTER_MS = 600_000;
 /** Keeps a heartbeat's response within one small packet, and limits the pings of each broker. */
 const SUSPECTS_MAX = 32;
 /** A leader is cleared after this many times the limit. A sick one is demoted before that. */
@@ -79,8 +77,7 @@ interface Observed {
   /** When it first and last asked to remove all followers of a partition. */
   alone: { readonly firstMs: number; readonly lastMs: number } | undefined;
   unwellMs: number;
-  /** Demotions since it was last forgiven. */
-  demotionCount: number;
+  readonly delay: DoublingDelay;
   demotedMs: number;
   /** Whether another broker has gone down during this demotion. Its partitions may then have a single copy. */
   isNeeded?: boolean;
@@ -324,9 +321,8 @@ export class Demotions {
 
   #demote(brokerId: NodeId, sickness: Sickness): DemotionChange {
     const observed = present(this.#observed.get(brokerId), 'a witness');
-    const demotionCount = this.#nowMs - observed.demotedMs < FORGIVEN_AFTER_MS ? observed.demotionCount + 1 : 1;
-    Object.assign(observed, { demotionCount, demotedMs: this.#nowMs, unwellMs: this.#nowMs, isNeeded: false });
-    const demotion = { peerIds: [], ...sickness, delayMs: exponentialBackoffMs(DELAY, demotionCount) };
+    const demotion = { peerIds: [], ...sickness, delayMs: observed.delay.raise(this.#nowMs - observed.demotedMs) };
+    Object.assign(observed, { demotedMs: this.#nowMs, unwellMs: this.#nowMs, isNeeded: false });
     return { brokerId, demotion, cause: sickness.evidence };
   }
 
@@ -347,7 +343,7 @@ export class Demotions {
       suspectedUntilMs: 0,
       trustedMs: this.#nowMs,
       alone: undefined,
-      demotionCount: 0,
+      delay: new DoublingDelay(DELAY),
       ...times,
     };
     this.#observed.set(brokerId, observed);

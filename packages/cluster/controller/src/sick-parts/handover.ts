@@ -6,7 +6,7 @@
  * so that the numbers can be compared. Each handover raises the number, so a lasting fault causes no circle.
  */
 import {
-  exponentialBackoffMs,
+  DoublingDelay,
   getOrCreate,
   type NodeId,
   type Ports,
@@ -37,7 +37,6 @@ const BROKEN_MS_MAX = 3_000;
 const INVITED_MS_MAX = 3_000;
 /** Time between two handovers of this node. It doubles, so that a flapping broker cannot keep the quorum busy. */
 const REST = { msMin: 2_000, msMax: 60_000 } as const;
-const FORGIVEN_AFTER_MS = 600_000;
 
 type HandoverPorts = Pick<Ports, 'clock' | 'rpc' | 'logger' | 'stopProcess'>;
 
@@ -71,7 +70,7 @@ export class Handover {
   #comparedMs = Number.NEGATIVE_INFINITY;
   /** The visitors of this node that no comparison has invited. */
   #searcherIds: readonly NodeId[] = [];
-  #count = 0;
+  readonly #rest = new DoublingDelay(REST);
   #lastMs = Number.NEGATIVE_INFINITY;
 
   constructor(ports: HandoverPorts, node: HandingNode) {
@@ -112,7 +111,7 @@ export class Handover {
     );
     // A silent visitor is a reason to ask too: only the questions show whether the links are bad.
     const mayFence = brokers.some(({ brokerId, fenced }) => !fenced && isSilent(brokerId));
-    const isResting = this.#count > 0 && nowMs - this.#lastMs < exponentialBackoffMs(REST, this.#count);
+    const isResting = nowMs - this.#lastMs < this.#rest.ms;
     this.#isComparing = false;
     if ((missing.length === 0 && !mayFence) || isResting || stallTimeMsMax(image) === 0) return;
     const rivals = [...this.#voters].filter(
@@ -199,7 +198,7 @@ export class Handover {
 
   #handOver(voterId: NodeId, missingBrokerIds: readonly NodeId[]): void {
     const { clock, logger, stopProcess } = this.#ports;
-    this.#count = clock.nowMs() - this.#lastMs < FORGIVEN_AFTER_MS ? this.#count + 1 : 1;
+    this.#rest.raise(clock.nowMs() - this.#lastMs);
     this.#lastMs = clock.nowMs();
     logger.warn('more brokers reach another controller, so this one hands over', { voterId, missingBrokerIds });
     // Bad links often lose the transfer too, and this node would then fence healthy brokers while it rests.
