@@ -1,5 +1,6 @@
 import type { Server, Socket } from 'node:net';
 import { type Clock, counter, getOrCreate, type Logger, type MetricSample, type MetricsSource } from '@moldau/base';
+import { sendSignOfLife } from './sign-of-life.ts';
 import { takeConnections } from './take-connections.ts';
 import { connectionKey } from './tls/tls-acceptor.ts';
 
@@ -54,6 +55,7 @@ export class ConnectionGate implements MetricsSource {
     const handOver = takeConnections(server, (socket) => {
       const place = this.#placeFor(kind);
       if (place === undefined) {
+        if (kind !== 'kafka') sendSignOfLife(socket);
         this.refuse(socket, listener, 'descriptors');
         return;
       }

@@ -10,6 +10,7 @@ export { type LinkDirection, type LinkQuality, SimNetwork } from './ports/sim-ne
 export { type ObjectFault, type ObjectOperation, SimObjectStore } from './ports/sim-object-store.ts';
 export { Life, SimProcess, type SimProcessOptions } from './ports/sim-process.ts';
 export { SimRandom } from './ports/sim-random.ts';
+export { SimRpc } from './ports/sim-rpc.ts';
 export { entriesBetween, openSimStore } from './ports/sim-store.ts';
 export { SimTimers, type SimTimersOptions } from './ports/sim-timers.ts';
 export { SimTokenVerifier } from './ports/sim-token-verifier.ts';

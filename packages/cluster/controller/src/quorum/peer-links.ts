@@ -124,7 +124,7 @@ export class PeerLinks {
       .finally(() => this.#probing.delete(address));
   }
 
-  /** An accepted or reset probe proves nothing: the socket of a dead process may do either for a moment. */
+  /** An accepted probe proves nothing: the socket of a dead process may accept for a moment. */
   async #probe(address: string): Promise<void> {
     let refusals = 0;
     for (let count = 0; count < PROBES_MAX && !this.#closed; count++) {

@@ -211,7 +211,10 @@ export interface RpcChannel {
   close(): void;
 }
 
-/** Result of a bare connection attempt. `refused` proves that no process listens; `silent` proves nothing. */
+/**
+ * Result of a bare connection attempt. `refused`: no process listens, also behind a proxy. A firewall or a broken proxy
+ * looks the same, so no guarantee may rest on it. `silent` proves nothing.
+ */
 export type ProbeResult = 'accepted' | 'refused' | 'silent';
 
 /** An accepted login. */

@@ -14,6 +14,7 @@ import {
   type RpcListenOptions,
 } from '@moldau/base';
 import type { ConnectionGate } from '../connection-gate.ts';
+import { sendSignOfLife } from '../sign-of-life.ts';
 import { takeConnections } from '../take-connections.ts';
 import { TlsAcceptor, type TlsListenerOptions } from '../tls/tls-acceptor.ts';
 import { Admission, ANONYMOUS_NODE } from './admission.ts';
@@ -61,6 +62,7 @@ export class GrpcListener implements RpcListener {
     const onConnection = (socket: Socket, toGrpcJs: () => void): void => {
       const node = admission === undefined ? ANONYMOUS_NODE : admission.nodeOf(socket);
       if (!(places.enter(socket) || (node !== undefined && places.enterOnTrial(socket)))) {
+        sendSignOfLife(socket);
         places.refuse(socket);
         return;
       }

@@ -2,7 +2,13 @@ import { connect } from 'node:net';
 import { dialAddress, type ProbeResult, parseAddress } from '@moldau/base';
 import { lookup } from '../name-lookup.ts';
 
-/** Opens a TCP connection and closes it at once. */
+/** Time in which a proxy finds that nothing listens behind it. It must stay below the time that a listener gives a client. */
+const HOLD_MS = 200;
+
+/**
+ * Opens a TCP connection, and sends nothing. A sidecar accepts it also for a process that has ended, and then closes it
+ * without a byte, so that counts as a refusal. A listener keeps the connection open, or sends a sign of life.
+ */
 export function probeAddress(address: string, timeoutMs: number): Promise<ProbeResult> {
   return new Promise((resolve) => {
     const socket = connect({ ...parseAddress(dialAddress(address)), lookup });
@@ -11,10 +17,15 @@ export function probeAddress(address: string, timeoutMs: number): Promise<ProbeR
       socket.destroy();
       resolve(result);
     };
-    const timer = setTimeout(() => settle('silent'), timeoutMs);
-    socket.once('connect', () => settle('accepted'));
-    socket.once('error', (error: NodeJS.ErrnoException) =>
-      settle(error.code === 'ECONNREFUSED' ? 'refused' : 'silent'),
+    let timer = setTimeout(() => settle('silent'), timeoutMs);
+    socket.once('connect', () => {
+      clearTimeout(timer);
+      timer = setTimeout(() => settle('accepted'), Math.min(HOLD_MS, timeoutMs));
+    });
+    socket.once('data', () => settle('accepted'));
+    socket.once('end', () => settle('refused'));
+    socket.once('error', ({ code }: NodeJS.ErrnoException) =>
+      settle(code === 'ECONNREFUSED' || code === 'ECONNRESET' ? 'refused' : 'silent'),
     );
   });
 }

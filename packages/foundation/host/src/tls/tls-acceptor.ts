@@ -10,6 +10,7 @@ import { type Server, Socket } from 'node:net';
 import { createServer, type SecureContextOptions, type TLSSocket, type Server as TlsServer } from 'node:tls';
 import { ConnectionCount, type ConnectionLimits, userPrincipal } from '@moldau/base';
 import { runningDeadline } from '../running-deadline.ts';
+import { sendSignOfLife } from '../sign-of-life.ts';
 import { takeConnections } from '../take-connections.ts';
 import { subjectName } from './subject-name.ts';
 import { tlsErrorText } from './tls-dialer.ts';
@@ -103,6 +104,7 @@ export class TlsAcceptor {
     const leave = (): void => void raw.destroy();
     raw.on('error', leave).once('end', leave);
     if (!this.#count.enter(peer)) {
+      if (this.#protocol === 'h2') sendSignOfLife(raw);
       reject('max.unauthenticated.connections or max.unauthenticated.connections.per.ip is reached');
       return;
     }

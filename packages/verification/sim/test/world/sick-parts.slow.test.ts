@@ -3,7 +3,8 @@ import { string } from '@moldau/client';
 import { TRANSACTIONS_TOPIC } from '@moldau/coordinators';
 import { type ClusterImage, topicByName } from '@moldau/metadata';
 import { PREFERRED_ZONES } from '@moldau/settings';
-import { expect, test } from 'vitest';
+import { SimRpc } from '@moldau/sim-host';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { newestImage } from '../../src/checkers/partition-state.ts';
 import { starve } from '../../src/faults/process-faults.ts';
 import { GroupWorld } from '../../src/group-world.ts';
@@ -577,4 +578,31 @@ test('sick controller: a change that the other voters have committed succeeds, a
   await cluster.run(500);
   expect(cluster.activeId).not.toBe(first);
   expect(topicByName(cluster.image, 'new')).toBeDefined();
+});
+
+test('probes: no record is lost if they take living brokers and controllers for dead', async () => {
+  const cluster = await SickWorld.open();
+  const { world } = cluster;
+  const fencedIds = new Set<NodeId>();
+  world.watch.imageListeners.push(({ brokers }) => {
+    for (const { brokerId, fenced } of brokers.values()) if (fenced) fencedIds.add(brokerId);
+  });
+  const probe = vi.spyOn(SimRpc.prototype, 'probe').mockResolvedValue('refused');
+  onTestFinished(() => probe.mockRestore());
+  const hosts = [...world.machines()].map(({ host }) => host);
+  // Clients still reach each victim, and its lease still runs when it is fenced.
+  for (const victim of hosts) {
+    for (const other of hosts.filter((host) => host !== victim)) {
+      world.network.reset(victim, other);
+      world.scheduler.after(5, () => world.network.partition(victim, other));
+    }
+    await cluster.run(500);
+    world.network.healAll();
+    await cluster.run(1_000);
+  }
+  expect([...fencedIds].sort()).toEqual(BROKER_IDS);
+  await cluster.stopProducing();
+  await cluster.whole();
+  cluster.join('reader', { autoOffsetReset: 'earliest' });
+  await cluster.allIsSeen();
 });
