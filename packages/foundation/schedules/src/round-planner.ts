@@ -118,7 +118,8 @@ export class RoundPlanner {
   }
 
   #partOf(name: string, definition: Definition, jobsMax: number): RoundPart {
-    const [firstMs, nowMs] = [this.#table.nextTickMs(name), this.#table.clockMs];
+    const resumedMs = this.#table.wronglySkippedMs(name);
+    const [firstMs, nowMs] = [resumedMs ?? this.#table.nextTickMs(name), this.#table.clockMs];
     const isExcused = firstMs >= this.#excused.fromMs && nowMs <= this.#excused.untilMs;
     const due = dueTicks(isExcused ? { ...definition, missed: 'all' } : definition, { firstMs, nowMs });
     const ticksMs = due.ticksMs.slice(0, jobsMax);
@@ -126,13 +127,16 @@ export class RoundPlanner {
     const progress = {
       throughMs: present(ticksMs.at(-1) ?? due.skipped?.lastMs, 'a tick of a due schedule'),
       lastTickMs: ticksMs.at(-1) ?? before?.lastTickMs,
-      skipped: due.skipped ?? before?.skipped,
+      skipped: due.skipped ?? (resumedMs === undefined ? before?.skipped : undefined),
     };
     return { name, definition, ticksMs, skipped: due.skipped, progress };
   }
 
   #dueMs(name: string): number {
-    return Math.max(this.#table.nextTickMs(name), this.#refusals.get(name)?.retryAtMs ?? 0);
+    const { retryAtMs = 0 } = this.#refusals.get(name) ?? {};
+    // A wait that is longer than any back-off began before the clock was set back.
+    const waitsUntilMs = retryAtMs - this.#table.clockMs > RETRY.msMax ? 0 : retryAtMs;
+    return Math.max(this.#table.wronglySkippedMs(name) ?? this.#table.nextTickMs(name), waitsUntilMs);
   }
 
   #refusalCount(name: string): number {

@@ -96,6 +96,27 @@ describe('the planner of rounds', () => {
     expect(table.names().filter((name) => table.progress(name) === undefined)).toEqual(['7']);
   });
 
+  test('tries a refused schedule again after the clock was set back', () => {
+    const table = tableOf(['schedule/a', EVERY, 0], ['clock', CLOCK, 86_400_000]);
+    const planner = new RoundPlanner(table);
+    for (const part of planner.plan()) planner.refused(part, 'no', 1);
+    expect(planner.due()).toEqual([]);
+    table.clockMs = 5_000;
+    expect(planner.due()).toEqual(['a']);
+  });
+
+  test.each([
+    ['has skipped it while it was ahead', '2025-01-01T01:00Z', ['2025-01-01T01:00Z']],
+    ['is behind, and before the skipped ticks', '2024-12-31T01:00Z', []],
+    ['is behind, and after the skipped ticks', '2025-01-03T01:00Z', []],
+  ])('knows whether a tick is due when the clock %s', (_, now, ticks) => {
+    const table = tableOf(['schedule/a', NIGHTLY, 0], ['progress/a', PROGRESS, unixMsOf('2025-01-03T09:00Z')]);
+    table.clockMs = unixMsOf(now);
+    expect(new RoundPlanner(table).plan().map(({ progress }) => progress)).toEqual(
+      ticks.map(unixMsOf).map((tickMs) => ({ throughMs: tickMs, lastTickMs: tickMs })),
+    );
+  });
+
   test('spreads large jobs over rounds, and skips none', () => {
     const table = tableOf(
       ['schedule/a', EVERY.replace('dg==', btoa('v'.repeat(16_384))), 0],

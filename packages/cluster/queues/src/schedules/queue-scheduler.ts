@@ -80,7 +80,9 @@ export class QueueScheduler {
     const { clock, stopProcess } = this.#context.broker;
     if (this.#isBusy || clock.nowMs() < this.#pausedUntilMs) return;
     if (!this.#leader.reachedEpochStart || !this.#partition.servesAsLeader()) return;
-    if (this.#reader.isBehind || this.#isDue || this.#failure !== undefined) this.#step().catch(stopProcess);
+    const isSetBack = clock.wallMs() < this.table.clockMs;
+    if (this.#reader.isBehind || this.#isDue || isSetBack || this.#failure !== undefined)
+      this.#step().catch(stopProcess);
   }
 
   problem(): ClusterProblem | undefined {
@@ -140,7 +142,7 @@ export class QueueScheduler {
     this.#oldest = { schedule: '', sinceMs: Infinity };
     this.#damaged = undefined;
     for (const schedule of table.names()) {
-      const sinceMs = table.nextTickMs(schedule);
+      const sinceMs = table.wronglySkippedMs(schedule) ?? table.nextTickMs(schedule);
       if (sinceMs < this.#oldest.sinceMs) this.#oldest = { schedule, sinceMs };
       if (table.definition(schedule) === undefined) this.#damaged ??= schedule;
     }

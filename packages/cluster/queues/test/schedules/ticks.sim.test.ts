@@ -66,3 +66,17 @@ test('ticks: a broker does not hold far more schedules than a queue may have', N
   await world.run(2_000);
   expect(problems()).toMatchObject([{ ...OVERDUE, cause: expect.stringContaining('far more than 10000') }]);
 });
+
+test.each([365, -1])('ticks: go on after the clocks were wrong by %i days, and none is repeated', async (days) => {
+  const { world, ran, work, pass, problems } = await scheduled('once');
+  const moveClocks = (offsetMs: number) => {
+    for (const id of [1, 2, 3]) world.node(id).process.wallOffsetMs = offsetMs;
+  };
+  work();
+  await pass(0);
+  moveClocks(days * 86_400_000);
+  await pass(1);
+  moveClocks(0);
+  await pass(4);
+  expect([ran.filter((tick) => tick < 100), problems()]).toEqual([[0, 1, 2, 3, 4], []]);
+});
