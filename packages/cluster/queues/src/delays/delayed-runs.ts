@@ -247,6 +247,24 @@ export function delayedBlock(run: Run<RecordState>, offset: Offset): Run<RecordS
   return runOf(first, end, eachOf({ first, end, state }), { passedMs: UNREAD.passedMs, change: state.change });
 }
 
+/** Returns the state after each of its waiting retries was made earlier by `byMs`; undefined if it has none. */
+export function withEarlierRetries(
+  state: RecordState,
+  { byMs, wallMs, change }: Readonly<Record<'byMs' | 'wallMs' | 'change', number>>,
+): RecordState | undefined {
+  const { kind, deliveryCount, dueMs, passedMs, waiting } = state;
+  const earlier = (timeMs: number, deliveries = 0): number =>
+    deliveries > 0 && timeMs > wallMs ? Math.max(timeMs - byMs, wallMs) : timeMs;
+  if (waiting?.deliveryCounts === undefined) {
+    const movedMs = earlier(dueMs, deliveryCount);
+    return kind === 'available' && movedMs < dueMs ? { ...state, dueMs: movedMs, change } : undefined;
+  }
+  const { offsets, readyTimes, deliveryCounts } = waiting;
+  const times = waiting.times.map((timeMs, index) => earlier(timeMs, deliveryCounts[index]));
+  const held = readyTimes === waiting.times ? undefined : times.map((ms, at) => (readyTimes[at] === HELD ? HELD : ms));
+  return waitingState(waitingRecords(offsets, times, held, deliveryCounts), { passedMs, change });
+}
+
 /** Returns the records of a short available run one by one. */
 export function eachOf({ first, end, state }: Run<RecordState>): WaitingRecords {
   const offsets = Array.from({ length: end - first }, (_, index) => first + index);

@@ -1,4 +1,13 @@
-import { counter, gauge, type MetricSample, type Offset, present, RequestError, WorkQueues } from '@moldau/base';
+import {
+  type Clock,
+  counter,
+  gauge,
+  type MetricSample,
+  type Offset,
+  present,
+  RequestError,
+  WorkQueues,
+} from '@moldau/base';
 import type { JobIdCheck } from '@moldau/proto';
 import { type BatchHeader, isAppendTime, isTransactional, QUEUE_FULL, type RecordBatches } from '@moldau/records';
 import type { BrokerView, Partition, PartitionLeader, ProduceRejection } from '../broker-view.ts';
@@ -21,6 +30,8 @@ const LEADER_CHANGED: ProduceRejection = {
   code: 'NOT_LEADER_OR_FOLLOWER',
   message: 'the leader changed before the batch was appended',
 };
+/** After a greater jump of the wall clock, the index is loaded again: it has forgotten and dated ids by another time. */
+const CLOCK_JUMP_MS_MAX = 60_000;
 const NO_DUPLICATES: JobIdCheck = { duplicates: [], unknown: [] };
 
 /** The broker's outcome for a batch that the log has. The check of the ids adds its result. */
@@ -46,6 +57,10 @@ interface LedWindow {
   readonly window: IdWindow;
   /** The part of the log that the index lacks; undefined until it is known. */
   unread: OffsetRange | undefined;
+  /** The difference between the wall clock and the monotonic clock when the index was begun. */
+  readonly clockOffsetMs: number;
+  /** Whether the index has loaded a job that is neither too old nor from the future. */
+  hasPresentJob: boolean;
 }
 
 interface Decision {
@@ -78,7 +93,12 @@ export class JobDeduplication {
     const broker = this.#broker;
     const { partition, records } = batch;
     const led = this.#led.get(partition);
-    if (led === undefined || !isCurrent(partition, led) || !isLoaded(led) || this.#batches.isBusy(partition))
+    if (
+      led === undefined ||
+      !isCurrent(partition, led, broker.clock) ||
+      !isLoaded(led) ||
+      this.#batches.isBusy(partition)
+    )
       return undefined;
     const header = headerOf(batch);
     if (records.batches.length > 1 || !broker.batches.isReadAtOnce(header) || !isNext(batch)) return undefined;
@@ -132,7 +152,7 @@ export class JobDeduplication {
   /** Frees the ids that are too old, and those of partitions that this broker no longer leads. */
   sweep(wallMs: number): void {
     for (const [partition, led] of this.#led) {
-      const isOver = !isCurrent(partition, led) && !this.#batches.isBusy(partition);
+      const isOver = !isCurrent(partition, led, this.#broker.clock) && !this.#batches.isBusy(partition);
       led.window.index.expire(isOver ? Infinity : led.window.keptSinceMs(wallMs));
       if (isOver) this.#led.delete(partition);
     }
@@ -164,14 +184,15 @@ export class JobDeduplication {
 
   #open(partition: Partition, leader: PartitionLeader): LedWindow {
     const known = this.#led.get(partition);
-    if (known !== undefined && isCurrent(partition, known)) return known;
+    const { clock } = this.#broker;
+    if (known !== undefined && isCurrent(partition, known, clock)) return known;
     known?.window.index.expire(Infinity);
     const window = new IdWindow(
       partition.config.jobIdWindowMs,
       this.#memory.of(partition.topicId),
       this.#broker.random,
     );
-    const led = { leader, window, unread: undefined };
+    const led = { leader, window, unread: undefined, clockOffsetMs: clockOffsetMs(clock), hasPresentJob: false };
     this.#led.set(partition, led);
     return led;
   }
@@ -206,7 +227,8 @@ async function load(
   led: LedWindow,
 ): Promise<ProduceRejection | 'full' | undefined> {
   const { window } = led;
-  const sinceMs = window.keptSinceMs(broker.clock.wallMs());
+  const wallMs = broker.clock.wallMs();
+  const sinceMs = window.keptSinceMs(wallMs);
   try {
     led.unread ??= { end: partition.log.endOffset, first: await offsetSince(broker, partition, sinceMs) };
     while (!isLoaded(led) && partition.leader === led.leader) {
@@ -215,8 +237,16 @@ async function load(
       const read: OffsetRange = await readJobs(broker, partition, led.unread, (job, header) => {
         // A batch whose ids were checked has its leader's time. The index has no gaps, also where that time goes back.
         if (job.isUnchecked || !isAppendTime(header) || isTransactional(header)) return;
-        const accepted = { offset: header.baseOffset + job.offsetDelta, timeMs: header.maxTimestamp };
-        hasBegun ||= accepted.timeMs >= sinceMs;
+        // A time in the future counts as the present, unless a later job shows that it is too old.
+        const accepted = { offset: header.baseOffset + job.offsetDelta, timeMs: Math.min(header.maxTimestamp, wallMs) };
+        if (accepted.timeMs >= sinceMs) {
+          hasBegun = true;
+          led.hasPresentJob ||= header.maxTimestamp <= wallMs;
+        } else if (hasBegun && !led.hasPresentJob) {
+          hasBegun = false;
+          found.length = 0;
+          window.index.expire(Infinity);
+        }
         if (hasBegun) found.push([window.digest(job), accepted]);
       });
       if (!window.index.reserve(found.length)) return 'full';
@@ -231,7 +261,8 @@ async function load(
 }
 
 /** Whether the index is still complete. A mirror appends without updating it, and a longer window needs older ids. */
-function isCurrent({ leader, config }: Partition, led: LedWindow): boolean {
+function isCurrent({ leader, config }: Partition, led: LedWindow, clock: Clock): boolean {
+  if (Math.abs(clockOffsetMs(clock) - led.clockOffsetMs) > CLOCK_JUMP_MS_MAX) return false;
   return leader === led.leader && config.mirrorState === 'none' && config.jobIdWindowMs === led.window.windowMs;
 }
 
@@ -242,6 +273,10 @@ function isLoaded({ unread }: LedWindow): boolean {
 /** Whether the log would append the batch. It answers a retry, or a gap in the sequence, without an append. */
 function isNext(batch: JobBatch): boolean {
   return batch.partition.log.isNextOfProducer(headerOf(batch), batch.partition.foreignIdEnd);
+}
+
+function clockOffsetMs(clock: Clock): number {
+  return clock.wallMs() - clock.nowMs();
 }
 
 function headerOf({ records }: JobBatch): BatchHeader {

@@ -32,7 +32,8 @@ export class EndedJobs {
       let states = windows > 2 ? { ripe: jobs, next: jobs, nextReadMs: wallMs } : before?.get(groupId);
       if (states === undefined || wallMs - states.nextReadMs >= declared.fateMs)
         states = { ripe: states?.next, next: jobs, nextReadMs: wallMs };
-      after.set(groupId, states);
+      // A time in the future counts as the present.
+      after.set(groupId, { ...states, nextReadMs: Math.min(states.nextReadMs, wallMs) });
       const startOffset = windows >= 1 ? fates.notedStart : fates.windowStart;
       return {
         ...queue,

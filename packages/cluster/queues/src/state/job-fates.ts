@@ -54,7 +54,11 @@ export class JobFates {
     { windowMs, wallMs }: Readonly<Record<'windowMs' | 'wallMs', number>>,
   ): void {
     const known = this.#window;
-    if (known !== undefined && wallMs - known.notedMs < windowMs) return;
+    if (known !== undefined && wallMs - known.notedMs < windowMs) {
+      // A time in the future counts as the present.
+      if (known.notedMs > wallMs) this.#window = { ...known, notedMs: Math.floor(wallMs) };
+      return;
+    }
     this.#window = {
       knownFrom: known === undefined ? endOffset : Math.max(known.knownFrom, known.notedStart),
       windowStart: known?.notedStart ?? startOffset,

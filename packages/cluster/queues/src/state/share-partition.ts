@@ -10,6 +10,7 @@ import {
   type ReadRecords,
   readState,
   splitsUncounted,
+  withEarlierRetries,
   withRecord,
   woken,
 } from '../delays/delayed-runs.ts';
@@ -62,6 +63,8 @@ export const RUNS_MAX = 20_000;
  * a full partition must split runs to get empty.
  */
 const RUNS_WITH_WOKEN_MAX = 30_000;
+/** A smaller step back of the wall clock delays retries too little to store them all again. */
+const CLOCK_STEP_MS_MIN = 5_000;
 /**
  * Number of runs from which an action splits no more of them. A job that is made due keeps a run, and such jobs must not
  * stop the partition. A cancelled one joins its neighbours, so that limit only bounds the stored state.
@@ -153,6 +156,7 @@ export class SharePartition {
   /** The log start offset. Earlier records are not delivered, and no acknowledgement of them is rejected. */
   #logStart: Offset = 0;
   #change = 0;
+  #tickedWallMs = 0;
   #storedChange = 0;
   #storedStart: Offset;
   #givenUp: number;
@@ -437,10 +441,30 @@ export class SharePartition {
 
   /** Must be called periodically. Ends locks that have timed out. Returns whether there is something to store or deliver. */
   tick(now: ShareNow): boolean {
+    const hasMovedRetries = this.#followClock(now);
     const expired = this.recordLocks.expired(now);
     this.#release(expired);
     const [ready] = this.#runs.atMost(this.#times.withDelayed, now.wallMs);
-    return expired.length > 0 || (ready ?? this.nextRestored(now) ?? this.nextLastAttempt(now)) !== undefined;
+    if (hasMovedRetries || expired.length > 0) return true;
+    return (ready ?? this.nextRestored(now) ?? this.nextLastAttempt(now)) !== undefined;
+  }
+
+  /**
+   * Moves the waiting retries back with a wall clock that was set back, because their times stand for durations. Returns
+   * whether there were any.
+   */
+  #followClock({ wallMs }: ShareNow): boolean {
+    const byMs = this.#tickedWallMs - wallMs;
+    this.#tickedWallMs = wallMs;
+    if (byMs < CLOCK_STEP_MS_MIN) return false;
+    const change = ++this.#change;
+    let hasMoved = false;
+    this.#runs.update(this.#runs.startOffset, this.#runs.endOffset, (state) => {
+      const moved = withEarlierRetries(state, { byMs, wallMs, change });
+      hasMoved ||= moved !== undefined;
+      return moved ?? state;
+    });
+    return hasMoved;
   }
 
   /**

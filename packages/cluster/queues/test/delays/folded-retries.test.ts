@@ -7,6 +7,7 @@ import { SharePartition } from '../../src/state/share-partition.ts';
 import { KEY, Queue } from '../support/model-queue.ts';
 
 const HOUR_MS = 3_600_000;
+const JUMP_MS = 8_000;
 const retryMs = (offset: number): number => HOUR_MS + ((offset * 7919) % HOUR_MS);
 
 /** Appends jobs and runs them. Every second one fails, and waits for one to two hours. */
@@ -102,7 +103,7 @@ test('retries: a state of level 18 stays readable, also when it is cut, and a da
     expect(sent({ retryList: Uint8Array.from(list) })).toBeUndefined();
 });
 
-test('retries: among delays, keys, cancellations and failovers each runs at its time, with its attempt', async () => {
+test('retries: among delays, keys, cancellations, failovers and jumps of the clock each runs at its time, with its attempt', async () => {
   const length = 1500;
   const dues = fc.array(fc.constantFrom(0, 0, 0, 1500, 9000, 'absent' as const), { minLength: 7, maxLength: 13 });
   const steps = fc.array(fc.noBias(fc.tuple(fc.nat(19), fc.nat(length - 1))), { minLength: 300, maxLength: 300 });
@@ -131,12 +132,21 @@ test('retries: among delays, keys, cancellations and failovers each runs at its 
       }
       return taken !== undefined;
     };
+    const jump = (byMs: number): void => {
+      queue.leader.tick(queue.now);
+      queue.wallMs += byMs;
+      queue.leader.tick(queue.now);
+      for (const job of open.values())
+        if (byMs < 0 && job.attempts > 0 && job.dueMs > queue.wallMs)
+          job.dueMs = Math.max(job.dueMs + byMs, queue.wallMs);
+    };
     for (const [kind, offset] of drawn) {
       if (kind === 0) {
         queue.store();
         queue.failOver();
         restoredLists += Number(queue.stored.value.batches.some(({ retryList }) => retryList !== undefined));
-      } else if (kind === 1) queue.wallMs += offset % 300;
+      } else if (kind === 1 && offset % 2 === 0) jump(queue.wallMs > JUMP_MS ? -JUMP_MS : JUMP_MS);
+      else if (kind === 1) queue.wallMs += offset % 300;
       else if (kind === 2) {
         if (queue.alter(offset, 'run') === 'changed') present(open.get(offset), 'the job').dueMs = 0;
       } else if (kind < 6) expect(queue.alter(offset, 'cancel')).toBe(open.delete(offset) ? 'changed' : 'finished');
@@ -167,4 +177,20 @@ test.for([
   queue.store();
   queue.failOver();
   expect(queue.open()).toBe(length - length / 50);
+});
+
+test.each([2, 2_000])('retries: those of %i jobs move back with the clock, also for the next leader', (count) => {
+  const queue = new Queue(100);
+  queue.wallMs += 24 * HOUR_MS;
+  queue.log.push(48 * HOUR_MS, ...Array.from({ length: count }, () => 0));
+  for (let taken = queue.take(100); taken !== undefined; taken = queue.take(100))
+    for (const offset of taken) queue.finish(offset, 'release', 24 * HOUR_MS + retryMs(offset));
+  queue.leader.tick(queue.now);
+  queue.store();
+  queue.wallMs -= 24 * HOUR_MS;
+  expect(queue.leader.tick(queue.now)).toBe(true);
+  queue.store();
+  queue.failOver();
+  const retries = Array.from({ length: count }, (_, at) => [at + 1, 1, retryMs(at + 1)]);
+  expect(waitingOf(queue.leader)).toEqual([[0, 0, 48 * HOUR_MS], ...retries]);
 });

@@ -200,3 +200,29 @@ test('job ids: the next leader knows which are free by a cancellation', async ()
   expect(dropped(await world.send(['a', 'b']))).toBe('1>1');
   expect(dropped(await world.send(['a']))).toBe('0>2');
 });
+
+test('ids: a clock that was a day ahead has neither freed the earlier ones, nor keeps its own for a day', async () => {
+  const world = await IdWorld.open('clock', 1);
+  await world.configure('queue.id.window.ms', '10000');
+  const { process } = world.node(world.leader);
+  await world.send(['before']);
+  process.wallOffsetMs = 86_400_000;
+  await world.run(2_000);
+  await world.send(['during']);
+  process.wallOffsetMs = 0;
+  expect(dropped(await world.send(['before', 'during']))).toBe('0>0 1>1');
+  await world.run(11_000);
+  expect(dropped(await world.send(['before', 'during']))).toBe('');
+});
+
+test('ids: one from the future is not loaded again after later ones have expired', async () => {
+  const world = await IdWorld.open('future', 1);
+  await world.configure('queue.id.window.ms', '10000');
+  const { process } = world.node(world.leader);
+  process.wallOffsetMs = 86_400_000;
+  await world.send(['during']);
+  process.wallOffsetMs = 0;
+  await world.send(['after']);
+  process.wallOffsetMs = 3_600_000;
+  expect(dropped(await world.send(['during', 'after']))).toBe('');
+});

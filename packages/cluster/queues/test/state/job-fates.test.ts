@@ -37,6 +37,13 @@ describe('fates of jobs', () => {
     expect(areFatesValid(present(leader.confirmed, 'fates'))).toBe(true);
   });
 
+  test('go on after a window has begun in the future', () => {
+    const fates = new JobFates(undefined);
+    for (const [startOffset, wallMs] of [1e9, 0, 1000, 2000].entries())
+      fates.keep({ startOffset, endOffset: startOffset }, { windowMs: 1000, wallMs });
+    expect(fates.changes()).toMatchObject({ windowStart: 2, notedMs: 2000 });
+  });
+
   test('are bounded: the earliest become unknown', () => {
     const fates = new JobFates(undefined);
     fates.keep({ startOffset: 0, endOffset: 0 }, { windowMs: 1000, wallMs: 0 });
