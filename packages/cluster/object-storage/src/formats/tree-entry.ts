@@ -23,6 +23,19 @@ export function isUntimed(maxTimestamp: number, appendMs: number): boolean {
   return maxTimestamp < appendMs - BEHIND_MS_MAX || isFarAhead(maxTimestamp, appendMs);
 }
 
+/**
+ * Whether a time of append is too far ahead to be used. Either its clock was wrong, and later appends have inherited it,
+ * or this one is. The records then have an age without it: by their timestamps, or as {@link isUntimed} ones.
+ */
+export function isFromFuture(appendMs: number, wallMs: number): boolean {
+  return appendMs > wallMs + BEHIND_MS_MAX;
+}
+
+/** Returns the entry without a time of append that {@link isFromFuture}. */
+export function withoutFutureAppend(entry: TreeEntry, wallMs: number): TreeEntry {
+  return isFromFuture(entry.newestMs, wallMs) ? { ...entry, newestMs: 0 } : entry;
+}
+
 /** Estimates the timestamp of the entry's last record. */
 export function lastTimestampOf({ newestMs, maxTimestamp }: TreeEntry): number {
   return maxTimestamp < 0 ? newestMs : Math.min(newestMs, maxTimestamp);

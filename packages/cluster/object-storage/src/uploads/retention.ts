@@ -4,6 +4,7 @@
  */
 
 import { type PartitionManifest, startingAt } from '../formats/partition-manifest.ts';
+import { isFromFuture } from '../formats/tree-entry.ts';
 import { evictedTimes } from '../reads/evicted-times.ts';
 import { RemoteLog } from '../reads/remote-log.ts';
 import type { LedManifest } from './led-manifest.ts';
@@ -38,7 +39,9 @@ export async function retained({ cache, ports }: TieringContext, led: LedManifes
   const ledMs = led.ledMs(ports.clock.nowMs());
   const task = { config, nowMs, ledMs, wallMs: ports.clock.wallMs(), laterBytes: log.bytesFrom(base.end) };
   const isSmall = config.retentionBytes < 0 || base.bytes + task.laterBytes < config.retentionBytes;
-  const isYoung = config.retentionMs < 0 || (measured?.firstMs ?? 0) >= task.nowMs - config.retentionMs;
+  const knownMs = measured?.firstMs ?? 0;
+  const isYoung =
+    config.retentionMs < 0 || (knownMs >= task.nowMs - config.retentionMs && !isFromFuture(knownMs, task.wallMs));
   const isSettled = log.startOffset <= base.start || (isSmall && isYoung && base.evictedTimes?.end === log.startOffset);
   if (base.root === undefined || (measured?.start === base.start && isSettled)) return base;
   // One record beyond the finished ones shows whether a declared queue holds records that have expired.

@@ -82,3 +82,29 @@ test('retention: records without a timestamp expire although no leader stays for
   }
   expect(starts).toEqual([0, 0, RECORDS.length]);
 });
+
+test('retention: evicted records expire in time after an upload by a clock that was a year ahead', async () => {
+  const configs = { 'retention.ms': String(RETENTION_MS), 'local.retention.bytes': '0', 'segment.bytes': '1000' };
+  const world = await tieredWorld('ahead', { configs });
+  for (const offsetMs of [365 * 24 * HOUR_MS, 0]) {
+    world.node(1).process.wallOffsetMs = offsetMs;
+    await world.write(RECORDS);
+    await world.evicted();
+  }
+  await world.run(RETENTION_MS / 2);
+  expect(world.led.history.startOffset).toBe(0);
+  await world.run(RETENTION_MS);
+  expect(world.led.history.startOffset).toBe(2 * RECORDS.length);
+});
+
+test('compaction: its lags in the bucket hold after an upload by a clock that was a year ahead', async () => {
+  const configs = { 'cleanup.policy': 'compact', 'min.compaction.lag.ms': '4000', 'max.compaction.lag.ms': '5000' };
+  const world = await tieredWorld('lags', { configs: { ...configs, 'min.cleanable.dirty.ratio': '1' } });
+  for (const offsetMs of [365 * 24 * HOUR_MS, 0]) {
+    world.node(1).process.wallOffsetMs = offsetMs;
+    await world.write(RECORDS);
+    await world.uploaded();
+  }
+  expect(world.led.history.manifest?.compactedEnd).toBe(0);
+  await world.until(() => world.led.history.manifest?.compactedEnd === 2 * RECORDS.length, 15_000);
+});

@@ -175,15 +175,15 @@ export class RestorePoints implements CoordinatorTask {
 
   /**
    * Returns the `sequence` that a restore point would get now, which counts the milliseconds for which storage
-   * coordinators have run. While backups are off, no new point stores that count. So the wall-clock time since the
-   * newest point is added instead.
+   * coordinators have run. While backups are off, no new point stores that count. The age clock then
+   * tells how long earlier coordinators have run since the newest point.
    */
   #sequence(newest: PointEntry | undefined): number {
     const { clock } = this.#coordinator.context;
     const { sequence = 0, timeMs = 0 } = newest ?? {};
-    if (!this.#config.isEnabled) return sequence + Math.max(Math.floor(clock.wallMs()) - timeMs, 1);
     this.#sequenceBase = Math.max(this.#sequenceBase ?? -Infinity, sequence + 1 - Math.floor(clock.nowMs()));
-    return this.#sequenceBase + Math.floor(clock.nowMs());
+    const counted = this.#sequenceBase + Math.floor(clock.nowMs());
+    return this.#config.isEnabled ? counted : Math.max(counted, sequence + this.#coordinator.ageMs - timeMs);
   }
 
   #expire(): Promise<void> {

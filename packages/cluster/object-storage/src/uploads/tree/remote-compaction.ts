@@ -25,12 +25,14 @@ import { indexOf } from '../../formats/extent-index.ts';
 import type { PartitionManifest } from '../../formats/partition-manifest.ts';
 import {
   bytesOf,
+  isFromFuture,
   joined,
   looseIndex,
   mayJoin,
   type RemoteConfig,
   type TreeEntry,
   untimedAgeMs,
+  withoutFutureAppend,
 } from '../../formats/tree-entry.ts';
 import type { RemoteLog } from '../../reads/remote-log.ts';
 import type { LocalLog } from './local-batches.ts';
@@ -72,7 +74,10 @@ export async function compactionEnd(
   const from = Math.max(start, compactedEnd);
   if (from >= stableEnd) return undefined;
   const ageMs = (entry: TreeEntry): number =>
-    Math.min(nowMs - agesFromMs(entry, { nowMs, wallMs: nowMs }), untimedAgeMs(entry, { ledMs, compactedEnd }));
+    Math.min(
+      nowMs - agesFromMs(withoutFutureAppend(entry, nowMs), { nowMs, wallMs: nowMs }),
+      untimedAgeMs(entry, { ledMs, compactedEnd }),
+    );
   const young = await remote.firstExtent(from, (entry) => lagMsMin > 0 && ageMs(entry) < lagMsMin);
   const end = Math.min(stableEnd, young?.base ?? stableEnd);
   if (from >= end) return undefined;
@@ -80,8 +85,9 @@ export async function compactionEnd(
   const dirty = all.filter((entry) => entry.end > from);
   // Compact without delay once the records that the log had when tiering began are uploaded, because no local record is
   // deleted before that compaction. Timestamps do not count, or each extent of an import would cause a compaction.
-  const isOverdue =
-    (from < firstCopyEnd && firstCopyEnd <= end) || dirty.some((each) => each.uploadedMs < nowMs - lagMsMax);
+  const waitedMs = (entry: TreeEntry): number =>
+    isFromFuture(entry.uploadedMs, nowMs) ? ageMs(entry) : nowMs - entry.uploadedMs;
+  const isOverdue = (from < firstCopyEnd && firstCopyEnd <= end) || dirty.some((each) => waitedMs(each) > lagMsMax);
   return isOverdue || bytesOf(dirty) > dirtyRatioMin * bytesOf(all) ? end : undefined;
 }
 

@@ -4,7 +4,7 @@
  */
 import type { Offset } from '@moldau/base';
 import { agesFromMs, isFarAhead, type LogConfig } from '@moldau/log';
-import { type TreeEntry, untimedAgeMs } from '../../formats/tree-entry.ts';
+import { type TreeEntry, untimedAgeMs, withoutFutureAppend } from '../../formats/tree-entry.ts';
 import { DamagedRange, type RemoteLog } from '../../reads/remote-log.ts';
 
 type SegmentLimits = Pick<LogConfig, 'segmentBytesMax' | 'segmentMsMax'>;
@@ -111,7 +111,8 @@ async function* segmentsBelow(remote: RemoteLog, end: Offset, task: EvictedTask)
       open = undefined;
     }
     const { first = entry, bytes = 0, newestMs = 0 } = open ?? {};
-    const writtenMs = Math.max(writtenMsOf(entry, task.wallMs), task.nowMs - untimedAgeMs(entry, progress));
+    const dated = withoutFutureAppend(entry, task.wallMs);
+    const writtenMs = Math.max(writtenMsOf(dated, task.wallMs), task.nowMs - untimedAgeMs(entry, progress));
     open = { first, end: entry.end, bytes: bytes + entry.bytes, newestMs: Math.max(newestMs, writtenMs) };
   }
   if (open !== undefined) yield open;

@@ -86,6 +86,19 @@ describe('restore points', () => {
     expect(world.points[0]).toEqual(first);
   });
 
+  test('while backups are off, points age by the time that passes, whatever the clock shows', async () => {
+    const world = await PointWorld.create('clock off');
+    const { process } = world.node(world.coordinatorId);
+    await world.set({ 'backup.enable': 'false', 'backup.retention.ms': '15000' });
+    const newest = world.points.at(-1);
+    process.wallOffsetMs = 365 * 86_400_000;
+    await world.run(3000);
+    expect(world.points).toContainEqual(newest);
+    process.wallOffsetMs = -365 * 86_400_000;
+    await world.run(15_000);
+    expect(world.points).toEqual([]);
+  });
+
   test('a compaction of the disk before the upload raises wholeFrom', async () => {
     const world = await PointWorld.create('gaps', COMPACTED);
     await world.set({ 'log.cleaner.backoff.ms': '50' });
