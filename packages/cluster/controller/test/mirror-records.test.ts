@@ -234,8 +234,10 @@ test('mirror records: a fence closes a former copy that was opened by its config
 test.each([-3_600_000, 3_600_000])('mirror records: a source times a fence by its own clock: %i ms', (skewMs) => {
   const value = MirrorFence.create({ scope, generation: 1e9 + skewMs, state: 'closing' });
   const records = [...alter(withTopics(), { kind: 'fence', value }, 'p', 1e9).mirrors.values()];
-  const counts = [1_000, 31_000].map((ms) => records.flatMap((each) => failoverProblems(each, 1e9 + ms)).length);
-  expect(counts).toEqual([0, 1]);
+  const counts = [1_000, 31_000, -86_400_000].map(
+    (ms) => records.flatMap((each) => failoverProblems(each, 1e9 + ms)).length,
+  );
+  expect(counts).toEqual([0, 1, 1]);
 });
 
 test('mirror records: opening a standby advises a failover', () => {

@@ -133,12 +133,14 @@ export function failoverProblems(
   wallMs: number,
 ): { readonly summary: string; readonly nextStep: string }[] {
   const problems: { summary: string; nextStep: string }[] = [];
-  if (fence !== undefined && isUndecided(fence) && wallMs - fence.storedMs > STALLED_MS)
+  // A time in the future must not hide the problem.
+  const isStalled = (sinceMs: number): boolean => Math.abs(wallMs - sinceMs) > STALLED_MS;
+  if (fence !== undefined && isUndecided(fence) && isStalled(fence.storedMs))
     problems.push({
       summary: `a failover of mirror ${name} has closed topics here, and cluster ${peerClusterId} has not ended it`,
       nextStep: `see moldau mirror status ${name} there. If that cluster has deleted the mirror or is gone for good, run moldau mirror open ${name} here`,
     });
-  if (target === undefined || (target.isRunning && target.failure === '' && wallMs - target.renewedMs <= STALLED_MS))
+  if (target === undefined || (target.isRunning && target.failure === '' && !isStalled(target.renewedMs)))
     return problems;
   const { phase, failure, wantedFence, isFenceDue } = target;
   if (phase === 'handing-over' || phase === 'opening' || phase === 'failing-back') {

@@ -76,7 +76,8 @@ export function repeatedRebalances(
   { rebalances, wallMs, activity }: GroupFacts,
   { verdict }: Late,
 ): Explanation | undefined {
-  const during = rebalances.filter(({ timeMs }) => timeMs >= wallMs - Math.min(verdict.forMs, REBALANCE_WINDOW_MS));
+  const windowMs = Math.min(verdict.forMs, REBALANCE_WINDOW_MS);
+  const during = rebalances.filter(({ timeMs }) => Math.abs(wallMs - timeMs) <= windowMs);
   const [first, last] = [during[0], during.at(-1)];
   if (first === undefined || last === undefined || during.length < REBALANCES_MIN) return undefined;
   // Ignore a burst of rebalances that is over. Consumers that start or stop together cause such a burst.

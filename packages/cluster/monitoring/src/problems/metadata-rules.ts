@@ -78,7 +78,9 @@ export function metadataProblems(sources: ProblemSources, subject: Selection): C
 }
 
 export function flappingBrokers({ image, timeline }: Omit<ProblemSources, 'starts'>, wallMs: number): ClusterProblem[] {
-  const recent = oldestFirst(timeline, ['broker-fenced']).filter(({ timeMs }) => wallMs - timeMs < FLAP_WINDOW_MS);
+  const recent = oldestFirst(timeline, ['broker-fenced']).filter(
+    ({ timeMs }) => Math.abs(wallMs - timeMs) < FLAP_WINDOW_MS,
+  );
   return [...image.brokers.keys()].flatMap((brokerId) => {
     const failures = recent.filter(({ nodeIds }) => nodeIds[0] === brokerId);
     if (failures.length < FLAPS_MIN) return [];

@@ -107,6 +107,12 @@ test.each<[string, Story, string, string]>([
     'keep joining and leaving, 3 times',
   ],
   [
+    'it has rebalanced only while a clock was a day ahead',
+    () => ({ offset: 0, end: 5, rebalances: rebalancesAt([86_500, 86_510, 86_520]) }),
+    'stalled',
+    'is assigned partition t/0',
+  ],
+  [
     'its members once joined together',
     () => ({ offset: 0, end: 5, rebalances: rebalancesAt([10, 11, 12]) }),
     'stalled',

@@ -286,6 +286,9 @@ test('problems: rolling restarts leave none, but three crashes and a silent cont
   for (const { process } of world.world.controllers.values()) process.resume();
   for (const id of [2, 2, 2]) await restart(id, 'kill');
   expect(await world.told()).toEqual(['broker-flapping 2']);
+  // As after the correction of clocks that were a day ahead.
+  for (const { process } of world.world.brokers.values()) process.wallOffsetMs -= 86_400_000;
+  expect(await world.told()).not.toContain('broker-flapping 2');
 });
 
 test.each([
