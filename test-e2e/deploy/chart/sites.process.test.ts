@@ -72,7 +72,9 @@ test('sites: one with only a controller has a budget for it, and its pods ask th
 test('sites: further brokers elsewhere and another order of the list restart no node', async () => {
   const templates = async (values: object) =>
     (await render(siteRelease('west', values))).all('StatefulSet').map(({ spec }) => spec.template);
-  expect(await templates({ sites: [NORTH, { ...EAST, brokers: 5 }, WEST], provisioning: {} })).toEqual(await templates({}));
+  expect(await templates({ sites: [NORTH, { ...EAST, brokers: 5 }, WEST], provisioning: {} })).toEqual(
+    await templates({}),
+  );
 });
 
 test('sites: only the first one provisions, waits for the brokers of all, and holds up only an upgrade', async () => {
