@@ -14,8 +14,8 @@ const POSITION_PREFIX = 'at.';
 const SENT_PREFIX = 'sent.';
 const PLAIN_FIELDS = [
   'secondMs',
-  'updatedMs',
   'compactedMs',
+  'settledMs',
   'cleanOffset',
   'currentAtMs',
   'missedDeletionsAtMs',
@@ -43,6 +43,8 @@ export interface OffsetMetadata extends TimeReport, HistoryMark {
   readonly positions: ReadonlyMap<string, number>;
   /** Only if the order of its records matters: a place that no further one is before. */
   readonly next?: Place | undefined;
+  /** The time of the order without its last step, while later records may still outvote that. */
+  readonly settledMs?: number | undefined;
   /** Compaction may have removed records of this partition before this time. */
   readonly compactedMs?: number | undefined;
   /** For one source of a task: the last place that it has sent to each sorted topic, by the tag of its name. */
@@ -58,6 +60,7 @@ export function encodeMetadata({
   jumpMs,
   witnesses,
   joined,
+  updated,
   setBackMs,
   progress,
   positions,
@@ -75,6 +78,7 @@ export function encodeMetadata({
   for (const [tag, progressMs] of progress) text += ` ${PROGRESS_PREFIX}${tag}=${progressMs}`;
   for (const [tag, offset] of positions) text += ` ${POSITION_PREFIX}${tag}=${offset}`;
   if (joined !== undefined) text += ` joined=${textOf(joined)}`;
+  if (updated !== undefined) text += ` updated=${textOf(updated)}`;
   if (next !== undefined) text += ` next=${textOf(next)}`;
   for (const [tag, place] of sent) text += ` ${SENT_PREFIX}${tag}=${textOf(place)}`;
   if (done !== undefined) text += ` done=${textOf(done.through)}:${done.through.at}:${done.end}`;
@@ -87,20 +91,17 @@ function textOf({ timeMs, lane, offset }: Place): string {
   return `${timeMs}:${lane}:${offset}`;
 }
 
-function placesIn(text: string): Pick<OffsetMetadata, 'joined' | 'next' | 'sent' | 'done'> {
+function placesIn(text: string): Pick<OffsetMetadata, 'joined' | 'updated' | 'next' | 'sent' | 'done'> {
   const sent = new Map<string, Place>();
-  let done: Done | undefined;
-  let next: Place | undefined;
-  let joined: Place | undefined;
+  const places: { joined?: Place; updated?: Place; next?: Place; done?: Done } = {};
   for (const [, name = '', numbers = ''] of text.matchAll(/(?<= )([\w.]+)=((?:-1|\d{1,16})(?::\d{1,16}){2,4})\b/g)) {
     const [timeMs = -1, lane = 0, offset = 0, at = 0, end = 0] = numbers.split(':').map(Number);
     const place = { timeMs, lane, offset };
-    if (name === 'joined') joined = place;
-    if (name === 'next') next = place;
+    if (name === 'joined' || name === 'updated' || name === 'next') places[name] = place;
     if (name.startsWith(SENT_PREFIX)) sent.set(name.slice(SENT_PREFIX.length), place);
-    if (name === 'done') done = { through: { ...place, at }, end };
+    if (name === 'done') places.done = { through: { ...place, at }, end };
   }
-  return { ...(joined && { joined }), ...(next && { next }), ...(sent.size > 0 && { sent }), ...(done && { done }) };
+  return { ...places, ...(sent.size > 0 && { sent }) };
 }
 
 /** Ignores the fields that it does not know. */

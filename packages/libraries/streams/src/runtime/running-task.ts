@@ -287,9 +287,11 @@ export class RunningTask {
       metadata,
     }));
     const stores = changes.map(([store]) => store);
+    const noteCommitted = this.#order.onCommit();
     return {
       offsets,
       confirm: async (ends) => {
+        noteCommitted();
         await this.#keep(stores, ends);
         this.positions = offsets;
       },

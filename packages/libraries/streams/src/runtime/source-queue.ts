@@ -58,6 +58,7 @@ export class SourceQueue implements PartitionName {
   }>();
   readonly #endAtStart: bigint;
   readonly #order: PartitionOrder;
+  readonly #aheadMs: number;
   #headPlace: Place | undefined;
   /** Whether the place of its first record depends on records that are on their way. It counts as empty until then. */
   #isUndecided = false;
@@ -70,14 +71,15 @@ export class SourceQueue implements PartitionName {
   #behindSinceMs: number | undefined;
 
   constructor({ source, topic, partition, offset, end, metadata, lane, order, wallMs }: QueueStart) {
-    const { dropped, next, timeMs = 0, compactedMs = -1 } = decodeMetadata(metadata);
+    const { dropped, next, settledMs, timeMs = 0, compactedMs = -1 } = decodeMetadata(metadata);
     this.metadata = metadata;
     this.dropped = new Map(dropped);
     this.lane = lane;
     this.compactedMs = compactedMs;
     this.isLoadedFirst = order.aheadMs > 0;
-    const largestMs = next === undefined ? timeMs : next.timeMs + order.aheadMs;
+    const largestMs = settledMs ?? (next === undefined ? timeMs : next.timeMs + order.aheadMs);
     this.#order = new PartitionOrder(order, Math.max(0, largestMs), wallMs);
+    this.#aheadMs = order.aheadMs;
     this.#endAtStart = end;
     this.#end = end;
     this.source = source;
@@ -106,7 +108,11 @@ export class SourceQueue implements PartitionName {
 
   /** A place that none of its further records is before. */
   get nextPlace(): Place {
-    return this.#headPlace ?? this.#placeAt(this.cursor);
+    return this.#headPlace ?? this.#placeAt(this.cursor, this.settledMs);
+  }
+
+  get settledMs(): number | undefined {
+    return this.#order.settledMs;
   }
 
   /** Returns the place of its head. */
@@ -135,8 +141,8 @@ export class SourceQueue implements PartitionName {
     return undefined;
   }
 
-  #placeAt(offset: bigint): Place {
-    return { timeMs: this.#order.timeMs, lane: this.lane, offset: Number(offset) };
+  #placeAt(offset: bigint, largestMs = this.#order.largestMs): Place {
+    return { timeMs: Math.max(0, largestMs - this.#aheadMs), lane: this.lane, offset: Number(offset) };
   }
 
   get #first(): Message | undefined {

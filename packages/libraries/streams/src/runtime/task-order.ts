@@ -4,7 +4,7 @@
  * for `idleWaitMs`, or until the feeders of a repartition topic are past it. What the task sends there has the same place.
  */
 import type { Consumer, Message } from '@moldau/client';
-import { BEFORE_ALL, comparePlaces, laneOf, type Place, stampHeader } from '../task/place.ts';
+import { BEFORE_ALL, comparePlaces, laneOf, type Place, RAISED_OFFSET, stampHeader } from '../task/place.ts';
 import type { Output, Task } from '../task/task.ts';
 import { tagOf } from '../task/time-report.ts';
 import type { TopicRef } from '../task/topic-ref.ts';
@@ -15,9 +15,6 @@ import { decodeMetadata, type OffsetMetadata } from './offset-metadata.ts';
 import { SortedQueue } from './sorted-queue.ts';
 import { type QueueStart, SourceQueue } from './source-queue.ts';
 import type { TimeWatch } from './time-watch.ts';
-
-/** The offset in a place that a feeder has raised, because the record came too late for its own. No log is that long. */
-const RAISED_OFFSET = 2 ** 48 - 1;
 
 /** Returns the queue for a source of a task. */
 export function queueOf(
@@ -44,9 +41,14 @@ export class TaskOrder {
   readonly #sorted: readonly SortedQueue[];
   /**
    * The last place that it has sent to each sorted topic. Places never go back there, also if records came too late to
-   * be sorted, because the updates of a table must keep their order.
+   * be sorted, because the updates of a table must keep their order. That ends once the readers have processed all, or
+   * one wrong clock would hold back every later record.
    */
   readonly #sent = new Map<string, Place>();
+  #sentCount = 0;
+  /** So many of these records were in their topics at that time. */
+  #stored: { readonly count: number; readonly atMs: number };
+  readonly #clock: Context['clock'];
   /** Of the last record that it has taken. */
   #place = BEFORE_ALL;
   #source = '';
@@ -61,6 +63,8 @@ export class TaskOrder {
     const sinks = subtopology.sinks.filter(({ name, isInternal }) => isInternal && sorted.has(name));
     const { sent } = decodeMetadata(queues[0]?.metadata ?? '');
     this.#watch = watch;
+    this.#clock = context.clock;
+    this.#stored = { count: 0, atMs: context.clock.nowMs() };
     this.#task = task;
     this.#queues = queues.toSorted((left, right) => left.lane - right.lane);
     this.#sorted = queues.filter((queue) => queue instanceof SortedQueue);
@@ -99,6 +103,7 @@ export class TaskOrder {
 
   /** Adds its place to a record for a sorted topic. */
   stamp({ name }: TopicRef, output: Output): Output {
+    this.#forgetConsumed();
     const last = this.#sent.get(name);
     if (last === undefined) return output;
     let place = this.#place;
@@ -106,19 +111,36 @@ export class TaskOrder {
     if (!this.#plan.sorted.get(name)?.forerunners.has(this.#source)) {
       if (comparePlaces(place, last) < 0) place = { ...last, offset: RAISED_OFFSET };
       this.#sent.set(name, place);
+      this.#sentCount++;
     }
     return { ...output, headers: [...output.headers, stampHeader(place, this.#watch.order.outlookOf(name))] };
   }
 
   /** Returns what to commit with the offset of a source. */
   report(queue: SourceQueue, { isFirst }: { isFirst: boolean }): Partial<OffsetMetadata> {
+    this.#forgetConsumed();
     const sent = isFirst ? [...this.#sent].filter(([, place]) => place.timeMs >= 0) : [];
     return {
       next: this.isMerging ? queue.nextPlace : undefined,
+      settledMs: queue.settledMs,
       compactedMs: queue.compactedMs < 0 ? undefined : queue.compactedMs,
       sent: new Map(sent.map(([name, place]) => [tagOf(name), place])),
       done: queue instanceof SortedQueue ? queue.done : undefined,
     };
+  }
+
+  /** Returns what to call when all that it has sent so far is committed. */
+  onCommit(): () => void {
+    const count = this.#sentCount;
+    return () => {
+      if (count > this.#stored.count) this.#stored = { count, atMs: this.#clock.nowMs() };
+    };
+  }
+
+  #forgetConsumed(): void {
+    if (this.#stored.count < this.#sentCount) return;
+    for (const name of this.#sent.keys())
+      if (this.#watch.order.isConsumed(name, this.#stored.atMs)) this.#sent.set(name, BEFORE_ALL);
   }
 
   #firstOf(queues: readonly SourceQueue[]): SourceQueue | undefined {

@@ -60,11 +60,13 @@ class RecentRows<K, V> {
     this.#encodeKey = encoderOf(name, codecs.key);
     this.#encode = encoderOf(name, codecs.value);
     this.#decode = decoderOf(name, codecs.value, 'state');
-    this.#forgottenMs = task.updatedMs;
+    this.#forgottenMs = task.updated.timeMs;
   }
 
   at(key: K, row: Stamped<V | null>, atMs: number): Stamped<V | null> {
-    if (atMs >= this.#task.updatedMs) return row;
+    const updatedMs = this.#task.updated.timeMs;
+    this.#forgottenMs = Math.min(this.#forgottenMs, updatedMs);
+    if (atMs >= updatedMs) return row;
     if (atMs < this.#forgottenMs) return row.value !== null && row.timestamp <= atMs ? row : EXPIRED;
     let first: Update | undefined;
     let update = this.#lastOfKey.get(identityOf(key, this.#encodeKey));
@@ -86,7 +88,7 @@ class RecentRows<K, V> {
     const timeMs = Math.min(task.place.timeMs, timestamp);
     const replaced = old === null ? undefined : this.#encode(old);
     const update = { identity, timeMs, latestMs: Math.max(timeMs, previous?.latestMs ?? -1), replaced, previous };
-    task.updatedMs = Math.max(task.updatedMs, timeMs);
+    task.noteUpdate(timeMs < task.place.timeMs ? { ...task.place, timeMs } : task.place);
     this.#lastOfKey.set(identity, update);
     this.#updates.push(update);
     this.#bytes += UPDATE_BYTES + (replaced?.length ?? 0);

@@ -15,6 +15,8 @@ export interface Place {
   /** Names that partition, and decides between equal times. */
   readonly lane: number;
   readonly offset: number;
+  /** Names that partition in the test driver, which has one lane, so that equal times keep the order of its calls. */
+  readonly origin?: string;
 }
 
 /** What a feeder knows of all feeders of a topic, and tells its reader with each record. */
@@ -26,6 +28,9 @@ export interface Outlook {
 }
 
 export const BEFORE_ALL: Place = { timeMs: -1, lane: 0, offset: 0 };
+
+/** The offset in a place that a feeder has raised, because the record came too late for its own. No log is that long. */
+export const RAISED_OFFSET: number = 2 ** 48 - 1;
 
 export function laneOf({ rank, partition }: { readonly rank: number; readonly partition: number }): number {
   return rank * PARTITIONS_PER_RANK + partition;
@@ -41,6 +46,16 @@ export function earlier(left: Place, right: Place): Place {
 
 export function later(left: Place, right: Place): Place {
   return comparePlaces(left, right) >= 0 ? left : right;
+}
+
+export function isSameLane(left: Place, right: Place): boolean {
+  return left.lane === right.lane && left.origin === right.origin;
+}
+
+/** Whether a later record of the same partition has an earlier time, which shows that the other's was outvoted. */
+export function hasOutvoted(place: Place, other: Place): boolean {
+  const isLater = isSameLane(place, other) && place.offset > other.offset && place.offset !== RAISED_OFFSET;
+  return isLater && place.timeMs < other.timeMs;
 }
 
 export function stampHeader({ timeMs, lane, offset }: Place, { floorMs, compactedMs }: Outlook): RecordHeader {

@@ -4,7 +4,7 @@
 import type { Message, RecordHeader } from '@moldau/client';
 import { Failure } from './failure.ts';
 import { PartitionTime } from './partition-time.ts';
-import { BEFORE_ALL, comparePlaces, later, type Place } from './place.ts';
+import { BEFORE_ALL, comparePlaces, hasOutvoted, isSameLane, later, type Place } from './place.ts';
 import { Schedules } from './schedules.ts';
 import type { DroppedRecord, DropReason, Output, TaskHost } from './task.ts';
 import type { TopicRef } from './topic-ref.ts';
@@ -43,8 +43,10 @@ export class TaskContext {
   place: Place | undefined;
   /** The latest place of a record that has met a table. */
   joined: Place = BEFORE_ALL;
-  /** The latest time of an update of a computed table that a stream joins. */
-  updatedMs = -1;
+  /** The latest update of a computed table that a stream joins. */
+  updated: Place = BEFORE_ALL;
+  /** The latest time of such an update from another partition. */
+  #updatedElsewhereMs = -1;
   input: Message | undefined;
   /** Headers of the record that is passing through the steps. */
   headers: readonly RecordHeader[] = NO_HEADERS;
@@ -64,14 +66,27 @@ export class TaskContext {
     this.followed = followed;
     this.farAhead = farAhead;
     for (const [source, report] of host.time.reports) {
-      const { streamTimeMs, timeMs = -1, joined, updatedMs } = report;
+      const { streamTimeMs, timeMs = -1, joined, updated } = report;
       this.joined = later(this.joined, joined ?? BEFORE_ALL);
-      this.updatedMs = Math.max(this.updatedMs, updatedMs ?? -1);
+      this.updated = later(this.updated, updated ?? BEFORE_ALL);
       this.streamTimeMs = Math.max(this.streamTimeMs, streamTimeMs);
       // Only a followed source has a time of its own in the commit.
       const startMs = followed.has(source) || host.time.reports.size > 1 ? timeMs : streamTimeMs;
       this.sourceTimes.set(source, new PartitionTime(host, { ...report, timeMs: startMs }));
     }
+  }
+
+  /** Begins a record. The time of an outvoted update must not hide the rows from all records before it. */
+  enter(place: Place | undefined): void {
+    this.place = place;
+    if (place !== undefined && hasOutvoted(place, this.updated))
+      this.updated = { ...place, timeMs: Math.max(place.timeMs, this.#updatedElsewhereMs) };
+  }
+
+  noteUpdate(place: Place): void {
+    const [first, last] = place.timeMs > this.updated.timeMs ? [this.updated, place] : [place, this.updated];
+    if (!isSameLane(first, last)) this.#updatedElsewhereMs = Math.max(this.#updatedElsewhereMs, first.timeMs);
+    this.updated = last;
   }
 
   /** Whether its input belongs before a record that has already met a table. */

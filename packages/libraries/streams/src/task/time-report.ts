@@ -16,8 +16,8 @@ export interface TimeReport {
   readonly witnesses?: { readonly count: number; readonly commonMs: number } | undefined;
   /** The latest place of a record that the task has joined with a table. */
   readonly joined?: Place | undefined;
-  /** The latest time of an update of a computed table that a stream joins. */
-  readonly updatedMs?: number | undefined;
+  /** The latest update of a computed table that a stream joins. */
+  readonly updated?: Place | undefined;
   /** The most by which a processor of the task has set a timestamp back. */
   readonly setBackMs: number;
   /** The progress of the task in the repartition topics that it writes, by their tags. */

@@ -129,7 +129,8 @@ export class TestDriver implements Disposable {
       ? 0
       : this.#topology.time.orderOf(source.name).aheadMs;
     for (const { message, timeMs } of this.#merged(source, inputs)) {
-      this.#place = { timeMs: Math.max(0, timeMs - aheadMs), lane: 0, offset: this.#place.offset + 1 };
+      const [offset, origin] = [this.#place.offset + 1, `${source.name}/${message.partition}`];
+      this.#place = { timeMs: Math.max(0, timeMs - aheadMs), lane: 0, offset, origin };
       this.#append(source, message, message.partition);
       this.#settle({ commits: false });
     }

@@ -25,6 +25,8 @@ interface Followed {
   /** Whether no record is on its way. */
   isDrained: boolean;
   clearedAtMs: number;
+  /** Its readers have processed all that was in it at this time. */
+  consumedAtMs: number;
   compactedMs: number;
   /** The ends of the feeders' sources at a time. It stays until they are reached, because present ends run away. */
   goal: { readonly ends: ReadonlyMap<string, bigint>; readonly atMs: number } | undefined;
@@ -60,7 +62,9 @@ export class OrderBoard {
       for (const { compactedMs = -1 } of [...partitions.map(({ report }) => report), ...upstream])
         topic.compactedMs = Math.max(topic.compactedMs, compactedMs);
       clear(topic, partitions, Math.min(nowMs, ...upstream.map(({ clearedAtMs }) => clearedAtMs)));
-      for (const { partition, end: offset } of bySource.get(name) ?? []) {
+      const own = bySource.get(name) ?? [];
+      if (own.every(({ committed = 0n, end }) => committed >= end)) topic.consumedAtMs = nowMs;
+      for (const { partition, end: offset } of own) {
         const marks = getOrCreate(topic.marks, partition, () => []);
         while (marks.length >= MARKS_MAX || (marks.at(-1)?.offset ?? -1n) >= offset) marks.pop();
         marks.push({ offset, bound: topic.bound, clearedAtMs: topic.clearedAtMs, compactedMs: topic.compactedMs });
@@ -76,6 +80,11 @@ export class OrderBoard {
     return index < 0 ? undefined : marks[0];
   }
 
+  /** Whether the readers of a topic have processed all that was in it at a time of the instance's clock. */
+  isConsumed(name: string, atMs: number): boolean {
+    return atMs < this.#topicOf(name).consumedAtMs;
+  }
+
   /** Returns what to tell with a record that is sent now. */
   outlookOf(name: string): Outlook {
     const { bound, compactedMs } = this.#topicOf(name);
@@ -88,6 +97,7 @@ export class OrderBoard {
         bound: BEFORE_ALL,
         isDrained: false,
         clearedAtMs: -Infinity,
+        consumedAtMs: -Infinity,
         compactedMs: -1,
         goal: undefined,
         marks: new Map(),

@@ -39,7 +39,7 @@ export function createTask(
       task.sourceTimes.get(name)?.noteWaiting(timeMs);
     },
     process(source, message, place) {
-      task.place = place;
+      task.enter(place);
       task.attempt(message, readerOf(source).process);
       task.place = undefined;
       task.streamSchedules.runDue(task.streamTimeMs);
@@ -75,7 +75,7 @@ export function createTask(
         secondMs,
         witnesses,
         joined: task.joined.timeMs < 0 ? undefined : task.joined,
-        updatedMs: task.updatedMs < 0 ? undefined : task.updatedMs,
+        updated: task.updated.timeMs < 0 ? undefined : task.updated,
         setBackMs: Math.max(0, ...task.processors.map(({ setBackMs }) => setBackMs)),
         progress,
       };

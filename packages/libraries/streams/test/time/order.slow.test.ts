@@ -158,9 +158,9 @@ describe('order behind a repartition', () => {
   test('records that wait for a slow partition survive a restart, and those before them count once', async () => {
     const on = await prepared();
     const record = (index: number, partition: number) => ({ value: `${index}`, partition, timestamp: BASE_MS + index });
-    await on.producer.send(WORDS.name, record(2, 1));
+    for (const index of [1, 2]) await on.producer.send(WORDS.name, record(index, 1));
     const commit = await on.begin(record(3, 1));
-    for (const index of [0, 1, 4, 5, 6, 7]) await on.producer.send(WORDS.name, record(index, 0));
+    for (const index of [0, 4, 5, 6, 7]) await on.producer.send(WORDS.name, record(index, 0));
     const first = await on.run(following());
     await until(on.values).toEqual(chain(3));
     await first.close();

@@ -114,7 +114,8 @@ test('order: samples of the header and of the metadata', () => {
     '01a3185c5000000001000002000000000102000000000000000000000007',
   );
   expect(stampIn([header])).toEqual({ ...place, floorMs: -1, compactedMs: 6 });
-  const text = 'streamTimeMs=5 next=5:1:9 sent.a1=5:1:8 done=4:0:7:30:41 updatedMs=3 compactedMs=2 moldau.addresses=1';
+  const text =
+    'streamTimeMs=5 updated=3:1:2 next=5:1:9 sent.a1=5:1:8 done=4:0:7:30:41 compactedMs=2 settledMs=4 moldau.addresses=1';
   expect(decodeMetadata(text).done).toEqual({ through: { timeMs: 4, lane: 0, offset: 7, at: 30 }, end: 41 });
   expect(encodeMetadata(decodeMetadata(text))).toBe(text);
 });

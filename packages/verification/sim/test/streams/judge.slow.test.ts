@@ -6,6 +6,7 @@ import { drawCase, TROUBLES } from './cases.ts';
 import { runOnCluster } from './cluster-run.ts';
 import { runInDriver } from './driver-run.ts';
 import { KINDS } from './kinds.ts';
+import { drawTwoBacklogs, faultOfTwoBacklogs } from './two-backlogs.ts';
 import { caseText, faultOf } from './verdict.ts';
 
 const LOG_LINES = 30;
@@ -39,6 +40,15 @@ describe('streams and the batch model', () => {
     const fault = faultOf(drawn, outcome);
     if (fault !== undefined) expect.fail([caseText(drawn), fault, ...outcome.log().slice(-LOG_LINES)].join('\n'));
   });
+
+  test.for(SELECTION ? SEEDS : sampled([...new Set([0, 3, ...SEEDS.slice(0, 100)])], 3))(
+    'seed %i in two backlogs',
+    async (seed) => {
+      const drawn = drawTwoBacklogs(seed);
+      const fault = faultOfTwoBacklogs(drawn, await runOnCluster(drawn));
+      if (fault !== undefined) expect.fail(`${caseText(drawn)}\n${fault}`);
+    },
+  );
 
   test('the test driver has the same results', () => {
     const count = sized({ usual: KINDS.length * TROUBLES.length, nightly: SEEDS.length });

@@ -95,7 +95,7 @@ function cameFirst(
 function certain({ plan, inputs }: Case, lines: string[]): string[] {
   const ahead = inputs.find(({ isAhead }) => isAhead);
   if (ahead === undefined || stepsOf(plan).every(({ step }) => step !== 'joinTable')) return lines;
-  return lines.filter((line) => !new RegExp(`= ${ahead.value}\\b`).test(line));
+  return lines.filter((line) => !new RegExp(`= ${ahead.value}(?!\\d)`).test(line));
 }
 
 /** Describes a case for the report of its fault. */
