@@ -27,6 +27,7 @@ export const NIGHTLY_FILES: readonly string[] = [
   'test-e2e/console/sso/recipes/keycloak',
   'test-e2e/interop/frameworks/{debezium,flink}',
   'test-e2e/interop/failover/story',
+  'test-e2e/interop/go-clients',
   'test-e2e/managed/{bed,client,logins}',
   'test-e2e/manual/{streams,upgrade}',
   'test-e2e/mirrors/move/odd-batches',
@@ -56,7 +57,7 @@ export function installNotice(mayInstallSystemPackages: boolean): string {
   npm          Kafka clients, NestJS, package managers, bundlers, Jest, Bun, Deno, builds of Node,
                the dependencies of five old versions of Moldau
   PyPI         Kafka clients, pyarrow, fastavro, kubernetes-validate
-  Go           Porcupine
+  Go           Porcupine, sarama, kafka-go
   Maven        Apache Kafka, Keycloak
   conda-forge  PostgreSQL, Helm, Docker Compose, SeaweedFS, Kubernetes, etcd, CoreDNS, Traefik
   Debian       kcat, PostgreSQL, PgBouncer, MariaDB, Redis, Mosquitto, Chromium, Prometheus,

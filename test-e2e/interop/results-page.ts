@@ -5,7 +5,7 @@ export type Section = 'Features' | 'Logins';
 const HEAD = `# Tested Kafka clients
 
 \`npm run interop -- --table\` writes this page from its results. \`–\` means that the client lacks the feature. The column Java is Kafka's own client.
-[Connect a Kafka client](../guide/kafka-clients.md) has examples and pitfalls.`;
+[Connect a Kafka client](../guide/kafka-clients.md) has examples and pitfalls. sarama 1.63 and kafka-go 0.4.51 are tested with their defaults, through a rolling restart and a kill of all nodes.`;
 
 const SECTIONS: readonly (readonly [Section, string])[] = [
   ['Features', "Each feature is tried with each client. The same command also tests Kafka's console tools."],
