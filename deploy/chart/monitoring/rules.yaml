@@ -157,6 +157,14 @@ groups:
         annotations:
           summary: "Controller {{ $labels.name }} does not answer, or its disk stalls."
           description: "`moldau why` tells why, and what to do."
+      - alert: MoldauClockWrong
+        expr: max by (namespace, job, subject, name) (max_over_time(moldau_problem{kind="clock-wrong"}[3m]))
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "The clock of {{ $labels.subject }} {{ $labels.name }} differs from those of the other nodes."
+          description: "`moldau why` tells by how much."
       - alert: MoldauQuorumRefused
         expr: max by (namespace, job, subject, name) (max_over_time(moldau_problem{kind="no-active-controller"}[3m]))
         for: 5m

@@ -30,6 +30,7 @@ export interface BatchOrigin {
 export class ControllerTimeline {
   readonly load: LoadMeter;
   readonly #timers: Ports['timers'];
+  readonly #clock: Ports['clock'];
   readonly #nodeId: NodeId;
   readonly #timeline: Timeline;
   readonly #starts = new ProblemStarts();
@@ -42,6 +43,7 @@ export class ControllerTimeline {
     committed: () => ClusterImage,
   ) {
     this.#timers = timers;
+    this.#clock = clock;
     this.#nodeId = nodeId;
     this.#timeline = new Timeline(clock, `c${nodeId}`, () => committed().offset);
     this.load = new LoadMeter({ clock, logger }, { role: 'controller', nodeId, timeline: this.#timeline });
@@ -99,7 +101,8 @@ export class ControllerTimeline {
       unaryHandler(TimelineService.readFindings, async () => {
         const all = [...this.load.problems, ...problems()];
         const isNote = ({ kind }: ClusterProblem): boolean => NOTE_KINDS.includes(kind);
-        return Findings.create({ problems: all.filter((each) => !isNote(each)), notes: all.filter(isNote) });
+        const clock = { nodeId: this.#nodeId, wallMs: Math.floor(this.#clock.wallMs()) };
+        return Findings.create({ problems: all.filter((each) => !isNote(each)), notes: all.filter(isNote), clock });
       }),
       unaryHandler(TimelineService.listProblemStarts, async () => {
         requireLeading();

@@ -48,6 +48,7 @@ const ERRORS = [
 ] as const;
 const WARNINGS = [
   'metadata-lost',
+  'clock-wrong',
   'broker-demoted',
   'repair-held',
   'repair-paused',
@@ -125,6 +126,7 @@ const NEXT_STEPS: { readonly [K in ProblemKind]?: string } = {
     'delete nothing: the broker may have the newest metadata. See what each node has with `moldau cluster quorum recover --config FILE --dry-run`',
   'broker-fenced': 'start the broker; if it runs, check its log and its network',
   'disk-offline': 'repair the disk, or give it up with `moldau broker replace-directory`',
+  'clock-wrong': 'set the clock of its machine, and check its time service. The node needs no restart',
   overloaded: 'raise its CPU limit, free its machine of other work, or lower the load',
 };
 

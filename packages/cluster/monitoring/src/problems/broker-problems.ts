@@ -9,6 +9,7 @@ import { aboutBroker, CLUSTER_RESOURCE, problemOf, topicByName } from '@moldau/m
 import {
   ApiService,
   type BlockedPartition,
+  type ClockReading,
   type ClusterProblem,
   DescribeProblemsResponse,
   type MergedReport,
@@ -19,6 +20,7 @@ import {
 import type { Authorizer } from '../broker-view.ts';
 import type { Silence } from '../timeline/node-queries.ts';
 import { Subject } from '../timeline/subject.ts';
+import { clockProblems } from './clock-rules.ts';
 import { demotedProblems } from './demotion-rules.ts';
 import { closedSources, unfinishedFailovers } from './failover-rules.ts';
 import { flappingBrokers, metadataProblems } from './metadata-rules.ts';
@@ -45,7 +47,10 @@ interface Collected {
   readonly unchecked: UncheckedPart[];
   readonly reports: readonly MergedReport[];
   readonly groupCount: number;
+  readonly clocks: readonly ClockReading[];
 }
+
+type OfVoters = ReturnType<typeof voterFindings> & Pick<Collected, 'notes' | 'clocks'>;
 
 export class BrokerProblems {
   readonly #parts: WatchedParts;
@@ -99,7 +104,7 @@ export class BrokerProblems {
    */
   async samples(): Promise<MetricSample[]> {
     const { broker, timeline } = this.#parts;
-    const [{ problems, unchecked, reports }, controllers] = await Promise.all([this.#collect(''), this.#askVoters()]);
+    const [{ problems, unchecked, reports }, controllers] = await this.#askNodes('');
     // Fenced brokers and partitions have metrics of their own. Offline partitions are used here only to drop the
     // problems that they cause.
     const causes = metadataProblems({ image: broker.image(), timeline: timeline.copy, starts: [] }, EVERYTHING);
@@ -132,15 +137,13 @@ export class BrokerProblems {
     const [
       { starts, silence },
       reported,
-      controllers,
       missing,
-      { problems, demotions, notes, unchecked, reports, groupCount },
+      [{ problems, demotions, notes, unchecked, reports, groupCount }, controllers],
     ] = await Promise.all([
       queries.problemStarts(),
       timeline.reportedProblems(),
-      this.#askVoters(),
       this.#missingQuorum(subject),
-      this.#collect(filter.groupId ?? (about?.kind === 'group' ? about.name : '')),
+      this.#askNodes(filter.groupId ?? (about?.kind === 'group' ? about.name : '')),
     ]);
     const replacedIds = controllers.notes.flatMap(({ kind, nodeIds }) => (kind === 'broker-replaced' ? nodeIds : []));
     const all = [
@@ -215,10 +218,19 @@ export class BrokerProblems {
     });
   }
 
-  async #askVoters(): Promise<ReturnType<typeof voterFindings> & Pick<Collected, 'notes'>> {
+  async #askNodes(groupId: string): Promise<[Collected, OfVoters]> {
+    const { broker, ports } = this.#parts;
+    const startMs = ports.clock.nowMs();
+    const [collected, ofVoters] = await Promise.all([this.#collect(groupId), this.#askVoters()]);
+    const facts = { spanMs: ports.clock.nowMs() - startMs, image: broker.image() };
+    collected.problems.push(...clockProblems([...collected.clocks, ...ofVoters.clocks], facts));
+    return [collected, ofVoters];
+  }
+
+  async #askVoters(): Promise<OfVoters> {
     const { broker, ports, timeline } = this.#parts;
-    const { notes, ...answers } = await timeline.queries.askVoters();
-    return { notes, ...voterFindings(answers, { brokerId: broker.nodeId, wallMs: ports.clock.wallMs() }) };
+    const { notes, clocks, ...answers } = await timeline.queries.askVoters();
+    return { notes, clocks, ...voterFindings(answers, { brokerId: broker.nodeId, wallMs: ports.clock.wallMs() }) };
   }
 
   async #collect(groupId: string): Promise<Collected> {
@@ -256,7 +268,8 @@ export class BrokerProblems {
       });
     const notes = findings.flatMap((each) => each.notes);
     const groupCount = findings.reduce((sum, each) => sum + each.groupCount, 0);
-    return { problems, demotions, notes, unchecked, reports, groupCount };
+    const clocks = findings.flatMap(({ clock }) => clock ?? []);
+    return { problems, demotions, notes, unchecked, reports, groupCount, clocks };
   }
 
   #seriesFindings(): { readonly queues: QueueFindings; readonly work: readonly ClusterProblem[] } {

@@ -145,6 +145,7 @@ export class OwnFindings {
         .flatMap((each) => [...each.notes, ...(groupId === '' ? [] : each.dormantNotes)])
         .slice(0, FINDINGS_MAX),
       groupCount: groups.length,
+      clock: { nodeId: broker.nodeId, wallMs: Math.floor(ports.clock.wallMs()) },
       blocked: blocked.slice(0, FINDINGS_MAX),
     };
   }

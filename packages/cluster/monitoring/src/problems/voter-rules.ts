@@ -8,7 +8,7 @@ const CONTACT_MS_MAX = 750;
 
 /** Returns the problems of the controllers, and the silences that none of them explains. */
 export function voterFindings(
-  { quorum, problems, silences }: Omit<VoterAnswers, 'notes'>,
+  { quorum, problems, silences }: Omit<VoterAnswers, 'notes' | 'clocks'>,
   { brokerId, wallMs }: { readonly brokerId: NodeId; readonly wallMs: number },
 ): { readonly problems: ClusterProblem[]; readonly silences: readonly Silence[] } {
   if (quorum === undefined) return { problems: [...problems], silences };

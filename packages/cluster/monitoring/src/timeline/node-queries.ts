@@ -2,6 +2,7 @@ import { type NodeId, type Ports, RequestError, type RpcChannel, RpcError, type 
 import { BrokerChannels } from '@moldau/coordinators';
 import type { ClusterImage, LoadMeter, Timeline } from '@moldau/metadata';
 import {
+  type ClockReading,
   type ClusterProblem,
   ControllerService,
   type DescribeQuorumResponse,
@@ -42,6 +43,7 @@ export interface VoterAnswers {
   readonly quorum: DescribeQuorumResponse | undefined;
   readonly problems: readonly ClusterProblem[];
   readonly notes: readonly ClusterProblem[];
+  readonly clocks: readonly ClockReading[];
   readonly silences: readonly Silence[];
 }
 
@@ -137,6 +139,7 @@ export class NodeQueries {
     const limits = { timeoutMs: this.#timeoutMs() };
     const problems: ClusterProblem[] = [];
     const notes: ClusterProblem[] = [];
+    const clocks: ClockReading[] = [];
     let silences: readonly Silence[] = [];
     let quorum: DescribeQuorumResponse | undefined;
     const ask = async (address: string): Promise<void> => {
@@ -144,11 +147,12 @@ export class NodeQueries {
       const found = await channel.call(TimelineService.readFindings, { groupId: '' }, limits);
       problems.push(...found.problems);
       notes.push(...found.notes);
+      if (found.clock !== undefined) clocks.push(found.clock);
     };
     // The voters may know why none of them is active. That is reported already, so their silence adds nothing.
     if (this.#link.active === undefined && !this.#isClosed) {
       await Promise.all(this.#link.addresses.map((each) => silenceOf({ nodeId: -1, isController: true }, ask(each))));
-      return { quorum, problems, notes, silences };
+      return { quorum, problems, notes, clocks, silences };
     }
     await this.#askController(async (channel) => {
       quorum = await channel.call(ControllerService.describeQuorum, {}, limits);
@@ -159,7 +163,7 @@ export class NodeQueries {
       if (silences.length > 0 && !this.#isClosed)
         quorum = await channel.call(ControllerService.describeQuorum, {}, limits);
     });
-    return { quorum, problems, notes, silences };
+    return { quorum, problems, notes, clocks, silences };
   }
 
   /** Asks each known controller, unless one is active. */

@@ -2737,15 +2737,18 @@ export interface Findings {
   readonly groupCount: number;
   readonly blocked: readonly BlockedPartition[];
   readonly notes: readonly ClusterProblem[];
+  /** Absent from versions that do not tell it. */
+  readonly clock: ClockReading | undefined;
 }
 export const Findings: MessageCodec<Findings> = messageCodec<Findings>({
-  empty: () => ({ problems: [], unchecked: [], groupCount: 0, blocked: [], notes: [] }),
+  empty: () => ({ problems: [], unchecked: [], groupCount: 0, blocked: [], notes: [], clock: undefined }),
   write(w, m) {
     for (const item of m.problems) writeNested(w, 10, ClusterProblem, item);
     for (const item of m.unchecked) writeNested(w, 18, UncheckedPart, item);
     if (m.groupCount !== 0) w.uint32(24).uint32(m.groupCount);
     for (const item of m.blocked) writeNested(w, 34, BlockedPartition, item);
     for (const item of m.notes) writeNested(w, 42, ClusterProblem, item);
+    if (m.clock !== undefined) writeNested(w, 50, ClockReading, m.clock);
   },
   read(r, end) {
     const problems: ClusterProblem[] = [];
@@ -2753,6 +2756,7 @@ export const Findings: MessageCodec<Findings> = messageCodec<Findings>({
     let groupCount: number = 0;
     const blocked: BlockedPartition[] = [];
     const notes: ClusterProblem[] = [];
+    let clock: ClockReading | undefined = undefined;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -2771,11 +2775,44 @@ export const Findings: MessageCodec<Findings> = messageCodec<Findings>({
         case 42:
           notes.push(readNested(r, ClusterProblem));
           break;
+        case 50:
+          clock = readNested(r, ClockReading);
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { problems, unchecked, groupCount, blocked, notes };
+    return { problems, unchecked, groupCount, blocked, notes, clock };
+  },
+});
+
+export interface ClockReading {
+  readonly nodeId: number;
+  readonly wallMs: number;
+}
+export const ClockReading: MessageCodec<ClockReading> = messageCodec<ClockReading>({
+  empty: () => ({ nodeId: 0, wallMs: 0 }),
+  write(w, m) {
+    if (m.nodeId !== 0) w.uint32(8).int32(m.nodeId);
+    if (m.wallMs !== 0) int64Write(w.uint32(16), m.wallMs);
+  },
+  read(r, end) {
+    let nodeId: number = 0;
+    let wallMs: number = 0;
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 8:
+          nodeId = r.int32();
+          break;
+        case 16:
+          wallMs = int64Read(r);
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { nodeId, wallMs };
   },
 });
 

@@ -356,6 +356,23 @@ test.each(['voter-stalled', 'voter-unreachable'])('problems: a sick controller i
   expect(await world.scraped()).toEqual([`${kind} ${id}`]);
 });
 
+test('problems: a node with a wrong clock is named until the clock is corrected', async () => {
+  const world = await ProblemWorld.open(10);
+  const [controllerId, controller] = present([...world.world.controllers].at(0), 'a controller');
+  const broker = present(world.world.brokers.get(2), 'a broker');
+  broker.process.wallOffsetMs -= 86_400_000;
+  controller.process.wallOffsetMs += 60_000;
+  await world.run(1_000);
+  expect((await world.diagnose()).problems.map(({ summary }) => summary).sort()).toEqual([
+    'the clock of broker 2 is about 24 h behind that of other nodes',
+    `the clock of controller ${controllerId} is about 60 s ahead of that of other nodes`,
+  ]);
+  expect(await world.scraped()).toEqual(['clock-wrong 2', `clock-wrong ${controllerId}`]);
+  broker.process.wallOffsetMs += 86_400_000 - 3_000;
+  controller.process.wallOffsetMs -= 60_000;
+  expect((await world.diagnose()).problems).toEqual([]);
+});
+
 test('problems: a sick broker that hears no controller tells of its own demotion', async () => {
   const world = await ProblemWorld.open(10);
   for (const id of CONTROLLER_IDS) world.world.network.partition(controllerHost(id), brokerHost(2), { oneWay: true });

@@ -27,6 +27,7 @@ export type ClusterProblemKind =
   | 'disk-stalled'
   | 'disk-filling'
   | 'overloaded'
+  | 'clock-wrong'
   | 'coordinator-out-of-service'
   | 'catalog-unreadable'
   | 'restore-stopped'

@@ -183,6 +183,7 @@ async function outageChecks(context: Context, { text, otherProblems }: QuorumOut
 
 /** Problems that fail the check also as warnings. The voters alone do not show a controller whose vote is vacant. */
 const SICK_KINDS: readonly string[] = [
+  'clock-wrong',
   'disk-stalled',
   'voter-stalled',
   'voter-unreachable',
