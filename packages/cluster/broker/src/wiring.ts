@@ -247,6 +247,7 @@ function wireControllerLink(
       ready: later().activation.isActive && reports.isIdle,
       patienceMs: patienceMs(),
       stalls: witness.stalls,
+      heapBytes: config.heapBytes ?? 0,
       internalFactors: later().coordinators.internalFactors,
       ...space.next(),
     }),

@@ -125,6 +125,7 @@ export class QuorumController implements MetadataReactions, WatchedCluster {
       random: ports.random,
       partitionsMax: config.partitionsMax,
       heapBytes: config.heapBytes,
+      heapBytesOf: (brokerId) => this.space.heapBytes.get(brokerId),
       bestLogOf: (partition) => this.#elections?.bestOf(partition),
       unsteadyIds: () => this.#watch?.unsteadyIds() ?? [],
     };

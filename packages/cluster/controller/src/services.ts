@@ -25,6 +25,7 @@ import { withFailovers } from './managers/failovers.ts';
 import { describeFeatures, updateFeatures } from './managers/features.ts';
 import { withinBudget } from './managers/metadata-budget.ts';
 import { alterMirror } from './managers/mirrors.ts';
+import { withinPartitionMemory } from './managers/partition-memory.ts';
 import { allocateProducerIds } from './managers/producer-ids.ts';
 import { deleteQueue, storeQueue } from './managers/queue-declarations.ts';
 import { alterPartitionReassignments } from './managers/reassignments.ts';
@@ -102,7 +103,7 @@ export function controllerHandlers(
       const doubtful = topics.filter(({ name }) => growsOnlyIfEmpty(committed, name));
       const emptyIds = await emptyTopicIds(ports, controller, doubtful, deadlineMs);
       return await controller.submit((image, context) =>
-        guarded(createPartitions)(image, request, { ...context, emptyIds }),
+        withinPartitionMemory(image, guarded(createPartitions)(image, request, { ...context, emptyIds }), context),
       );
     }),
     decided(

@@ -1,5 +1,5 @@
 import { RequestError } from '@moldau/base';
-import { type Acl, AclFilter, ConfigChange, ControllerService, NewTopic } from '@moldau/proto';
+import { type Acl, AclFilter, ConfigChange, ControllerService, CreatePartitionsRequest, NewTopic } from '@moldau/proto';
 import { expect, test } from 'vitest';
 import { TestBroker, World } from './world.ts';
 
@@ -7,11 +7,12 @@ import { TestBroker, World } from './world.ts';
 const HEAP_BYTES = 256 * 1024;
 const REFUSED = expect.stringMatching(/^POLICY_VIOLATION: .* a quarter of the controller's heap/);
 
-async function opened() {
+async function opened({ brokerHeapBytes = 0 } = {}) {
   const world = new World(1, [11], { heapBytes: HEAP_BYTES });
   await world.startAll();
   const active = await world.activeNode();
   const broker = new TestBroker(world, 1);
+  broker.heapBytes = brokerHeapBytes;
   await broker.join(active);
   const channel = broker.channel(active);
   const options = { timeoutMs: 5_000 };
@@ -30,8 +31,14 @@ async function opened() {
     alter,
     configure: (resourceName: string, value: string | undefined) =>
       alter({ resourceType: 'group', resourceName, name: 'share.delivery.count.limit', value }),
-    create: (name: string, configs: Readonly<Record<string, string>>) => {
-      const topics = [NewTopic.create({ name, replicationFactor: 1, configs: new Map(Object.entries(configs)) })];
+    grow: (name: string, partitions: number) => {
+      const request = CreatePartitionsRequest.create({ topics: [{ name, partitions, assignments: [] }] });
+      return outcome(channel.call(ControllerService.createPartitions, request, options));
+    },
+    create: (name: string, configs: Readonly<Record<string, string>> = {}, partitions = 1) => {
+      const topics = [
+        NewTopic.create({ name, partitions, replicationFactor: 1, configs: new Map(Object.entries(configs)) }),
+      ];
       return outcome(channel.call(ControllerService.createTopics, { topics, validateOnly: false }, options));
     },
     allow: (count: number) => {
@@ -81,3 +88,25 @@ test('metadata budget: ACLs and quotas share it', async () => {
   expect(await limit(30)).toEqual(REFUSED);
   expect([await revokeAll(), await limit(30)]).toEqual(['accepted', 'accepted']);
 });
+
+test.each([
+  {
+    brokerHeapBytes: 0,
+    fitting: 130,
+    refusal: "132 topics and partitions, and half of the controller's heap holds 131",
+  },
+  {
+    brokerHeapBytes: 480_000,
+    fitting: 20,
+    refusal: 'Broker 1 would have 21 replicas, and a quarter of its heap holds 20',
+  },
+])(
+  'partitions are refused beyond a heap, unless the cluster needs them: $refusal',
+  async ({ fitting, refusal, ...heap }) => {
+    const { create, grow } = await opened(heap);
+    expect(await create('orders', {}, fitting + 1)).toContain(refusal);
+    expect(await create('orders', {}, fitting)).toBe('accepted');
+    expect(await grow('orders', fitting + 1)).toContain(refusal);
+    expect(await create('__consumer_offsets', {}, 50)).toBe('accepted');
+  },
+);

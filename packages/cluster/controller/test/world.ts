@@ -190,6 +190,7 @@ function costBytes({ part }: FollowMetadataResponse): number {
 
 /** A broker that registers, sends heartbeats and follows the metadata, but stores no records. */
 export class TestBroker {
+  heapBytes = 0;
   unit: number | undefined;
   readonly brokerId: NodeId;
   readonly process: SimProcess;
@@ -314,6 +315,7 @@ export class TestBroker {
         unanswered: false,
         diskUsedPercent: 0,
         internalFactors: [],
+        heapBytes: this.heapBytes,
         space: undefined,
       });
       ports.timers.after(HEARTBEAT_MS, send);

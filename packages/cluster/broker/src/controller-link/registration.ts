@@ -60,7 +60,7 @@ const FINAL_CODES: readonly ErrorCode[] = ['INCONSISTENT_CLUSTER_ID', 'UNSUPPORT
 
 type BrokerStatus = Pick<
   HeartbeatRequest,
-  'appliedOffset' | 'ready' | 'patienceMs' | 'stalls' | 'diskUsedPercent' | 'space' | 'internalFactors'
+  'appliedOffset' | 'ready' | 'patienceMs' | 'stalls' | 'diskUsedPercent' | 'space' | 'internalFactors' | 'heapBytes'
 >;
 
 export interface RegistrationFacts {

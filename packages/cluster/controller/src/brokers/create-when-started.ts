@@ -2,6 +2,7 @@ import { errorNumber, type Ports, sleep } from '@moldau/base';
 import { type ClusterImage, checkMirrorGuard, isInternalTopic } from '@moldau/metadata';
 import type { CreateTopicsRequest, CreateTopicsResponse, NewTopic } from '@moldau/proto';
 import { withinBudget } from '../managers/metadata-budget.ts';
+import { withinPartitionMemory } from '../managers/partition-memory.ts';
 import { createTopics, REPLICATION_FACTOR_MAX } from '../managers/topics.ts';
 import type { QuorumController } from '../quorum-controller.ts';
 
@@ -32,7 +33,8 @@ export async function createWhenStarted(
       const { topics } = decision.respond(image.offset);
       const unplaced = request.topics.filter((_, at) => PLACEMENT_ERRORS.includes(topics[at]?.outcome?.errorCode ?? 0));
       const waits = nowMs < endMs && unplaced.some((topic) => mayFitSoon(controller, image, topic, nowMs));
-      return waits ? { records: [], respond: () => undefined } : withinBudget(image, decision, context);
+      if (waits) return { records: [], respond: () => undefined };
+      return withinPartitionMemory(image, withinBudget(image, decision, context), context);
     });
     if (response !== undefined) return response;
     await sleep(timers, RETRY_MS);

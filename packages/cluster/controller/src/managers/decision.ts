@@ -28,6 +28,8 @@ export interface DecisionContext {
   readonly partitionsMax?: number | undefined;
   /** See `ControllerConfig.heapBytes`. */
   readonly heapBytes?: number | undefined;
+  /** Returns the heap of a broker, if it has told that. */
+  readonly heapBytesOf?: (brokerId: NodeId) => number | undefined;
   /** See `LogElections.bestOf`. */
   readonly bestLogOf?: (partition: PartitionState) => NodeId | undefined;
   /** See `BrokerWatch.unsteadyIds`. */

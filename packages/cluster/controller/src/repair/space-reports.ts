@@ -7,13 +7,15 @@ const RENEW_MS_PER_REPLICA = 0.25;
 /** A report that is not renewed counts for this much longer. */
 const OVERDUE_MS_MAX = 10_000;
 
-/** What heartbeats tell the active controller about disks. The sizes of replicas are requested only while needed. */
+/** What heartbeats tell the active controller about disks and memory. The sizes of replicas are requested only while needed. */
 export class SpaceReports {
   isWanted = false;
   /** Rises with each change. */
   version = 0;
   /** How full the fullest disk of each broker is. */
   readonly usedPercents: Map<NodeId, number> = new Map();
+  /** The heap limit of each broker that tells it. */
+  readonly heapBytes: Map<NodeId, number> = new Map();
   readonly #clock: Clock;
   readonly #reports = new Map<
     NodeId,
@@ -26,7 +28,8 @@ export class SpaceReports {
     this.#clock = clock;
   }
 
-  heard({ brokerId, diskUsedPercent, space: report }: HeartbeatRequest): void {
+  heard({ brokerId, diskUsedPercent, heapBytes, space: report }: HeartbeatRequest): void {
+    if (heapBytes > 0) this.heapBytes.set(brokerId, heapBytes);
     if (report !== undefined || this.usedPercents.get(brokerId) !== diskUsedPercent) this.version++;
     this.usedPercents.set(brokerId, diskUsedPercent);
     if (report === undefined) return;

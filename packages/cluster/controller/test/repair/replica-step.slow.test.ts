@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import { present, randomInteger, topicPartitionKey } from '@moldau/base';
 import {
   clusterConfigValue,
@@ -227,10 +228,18 @@ describe('number of replicas', () => {
   });
 });
 
+const SAMPLE = new URL('samples/level-19-reassigning.snapshot', import.meta.url);
+
 test('order: a cancelled reassignment returns to it, also after a change of target and a snapshot', () => {
   const model = reassign(reassign(new RepairModel('-----').create('123'), [3, 4, 1]), [5, 3, 2]);
   model.image = decodeSnapshot(encodeSnapshot(model.image));
   expect([reassign(model).placement, first(model).originOrder]).toEqual(['123', undefined]);
+});
+
+test('order: a snapshot of that state, stored at level 19, has it', () => {
+  const model = new RepairModel('-----').create('123');
+  model.image = decodeSnapshot(readFileSync(SAMPLE));
+  expect(reassign(model).placement).toBe('123');
 });
 
 describe('brakes', () => {

@@ -13,6 +13,10 @@ const WRITE_TIMEOUT_MS = 5000;
 const DELETIONS_PER_BATCH = 1000;
 /** Heap that a transactional id takes beside its text and the partitions of an open transaction. */
 const ID_BYTES = 700;
+/** The same for a topic and for a partition of an open transaction. */
+const [TOPIC_BYTES, PARTITION_BYTES] = [250, 30];
+/** A transaction may always take so much, so a flood of ids does not stop the producers that run. */
+const GRANTED_BYTES = 8 * 1024;
 /** A record that changes no state: it deletes the empty transactional id, which no producer can have. */
 const NO_CHANGE: TransactionRecord = { transactionalId: '', value: null };
 
@@ -250,6 +254,10 @@ export class TransactionShard extends Shard<TransactionRecord> {
     const isNew = !this.#entries.has(transactionalId);
     if (isNew && !this.#context.hasRoom()) return Promise.resolve({ error: 'COORDINATOR_NOT_AVAILABLE' });
     if (isNew && !this.#context.budget.admits()) return Promise.resolve({ error: 'POLICY_VIOLATION' });
+    const [bytes, held] = [bytesOf(transactionalId, next), this.#entries.get(transactionalId)?.appended];
+    const growth = bytes > GRANTED_BYTES ? bytes - bytesOf(transactionalId, held) : 0;
+    if (!isNew && growth > 0 && !this.#context.budget.admits(growth))
+      return Promise.resolve({ error: 'TRANSACTION_ABORTABLE' });
     const response = error === undefined ? { error, transaction: next } : { error };
     return this.#respondAfter({ transactionalId, value: next }, response);
   }
@@ -296,6 +304,7 @@ export class TransactionShard extends Shard<TransactionRecord> {
       const entry = this.#entryOf(transactionalId);
       entry.appended = value ?? undefined;
       entry.pending++;
+      this.#ledger.set(transactionalId, bytesOf(transactionalId, entry.appended));
     }
     return undefined;
   }
@@ -352,7 +361,6 @@ export class TransactionShard extends Shard<TransactionRecord> {
     if (entry === undefined) {
       entry = { replicated: undefined, appended: undefined, pending: 0 };
       this.#entries.set(transactionalId, entry);
-      this.#ledger.set(transactionalId, ID_BYTES + textBytes(transactionalId));
     }
     return entry;
   }
@@ -364,7 +372,10 @@ export class TransactionShard extends Shard<TransactionRecord> {
 
   protected replayed({ transactionalId, value }: TransactionRecord): void {
     if (value === null) this.#remove(transactionalId);
-    else Object.assign(this.#entryOf(transactionalId), { replicated: value, appended: value });
+    else {
+      Object.assign(this.#entryOf(transactionalId), { replicated: value, appended: value });
+      this.#ledger.set(transactionalId, bytesOf(transactionalId, value));
+    }
   }
 
   protected loadFailed(err: Error): void {
@@ -381,4 +392,11 @@ export class TransactionShard extends Shard<TransactionRecord> {
       this.#step(transactionalId, () => this.#follow(transactionalId, transaction, committed));
     }
   }
+}
+
+function bytesOf(transactionalId: string, transaction: Transaction | undefined): number {
+  let bytes = ID_BYTES + textBytes(transactionalId);
+  for (const [topic, { size }] of transaction?.partitions ?? [])
+    bytes += TOPIC_BYTES + textBytes(topic) + size * PARTITION_BYTES;
+  return bytes;
 }

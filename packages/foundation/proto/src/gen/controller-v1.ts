@@ -161,9 +161,11 @@ export interface HeartbeatRequest {
   readonly space: SpaceReport | undefined;
   /** The replication factors that the settings of the broker give to the topics of its coordinators. */
   readonly internalFactors: readonly TopicFactor[];
+  /** The limit of the broker's heap; 0 if unknown. */
+  readonly heapBytes: number;
 }
 export const HeartbeatRequest: MessageCodec<HeartbeatRequest> = messageCodec<HeartbeatRequest>({
-  empty: () => ({ brokerId: 0, brokerEpoch: 0, sequence: 0, appliedOffset: 0, ready: false, wantsShutdown: false, patienceMs: 0, stalls: undefined, unanswered: false, history: undefined, diskUsedPercent: 0, space: undefined, internalFactors: [] }),
+  empty: () => ({ brokerId: 0, brokerEpoch: 0, sequence: 0, appliedOffset: 0, ready: false, wantsShutdown: false, patienceMs: 0, stalls: undefined, unanswered: false, history: undefined, diskUsedPercent: 0, space: undefined, internalFactors: [], heapBytes: 0 }),
   write(w, m) {
     if (m.brokerId !== 0) w.uint32(8).int32(m.brokerId);
     if (m.brokerEpoch !== 0) int64Write(w.uint32(16), m.brokerEpoch);
@@ -178,6 +180,7 @@ export const HeartbeatRequest: MessageCodec<HeartbeatRequest> = messageCodec<Hea
     if (m.diskUsedPercent !== 0) w.uint32(112).uint32(m.diskUsedPercent);
     if (m.space !== undefined) writeNested(w, 122, SpaceReport, m.space);
     for (const item of m.internalFactors) writeNested(w, 162, TopicFactor, item);
+    if (m.heapBytes !== 0) int64Write(w.uint32(168), m.heapBytes);
   },
   read(r, end) {
     let brokerId: number = 0;
@@ -193,6 +196,7 @@ export const HeartbeatRequest: MessageCodec<HeartbeatRequest> = messageCodec<Hea
     let diskUsedPercent: number = 0;
     let space: SpaceReport | undefined = undefined;
     const internalFactors: TopicFactor[] = [];
+    let heapBytes: number = 0;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -235,11 +239,14 @@ export const HeartbeatRequest: MessageCodec<HeartbeatRequest> = messageCodec<Hea
         case 162:
           internalFactors.push(readNested(r, TopicFactor));
           break;
+        case 168:
+          heapBytes = int64Read(r);
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { brokerId, brokerEpoch, sequence, appliedOffset, ready, wantsShutdown, patienceMs, stalls, unanswered, history, diskUsedPercent, space, internalFactors };
+    return { brokerId, brokerEpoch, sequence, appliedOffset, ready, wantsShutdown, patienceMs, stalls, unanswered, history, diskUsedPercent, space, internalFactors, heapBytes };
   },
 });
 

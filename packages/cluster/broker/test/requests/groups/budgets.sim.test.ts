@@ -110,6 +110,21 @@ test('budgets: new transactional ids are refused, and known ones go on, also bey
   expect([await initialize(`0${LONG}`), await initialize('new')]).toEqual([undefined, 'POLICY_VIOLATION']);
 });
 
+test('budgets: open transactions count, also after a restart, and a small one always goes on', async () => {
+  const world = await World.open('open transactions');
+  const many = Array.from({ length: 2_000 }, (_, partition) => ({ topic: 't', partition }));
+  const open = async (id: string, partitions: typeof many): Promise<string | undefined> => {
+    const { transactions } = world.broker(1);
+    const response = await world.settle(transactions.initialize(id, { timeoutMs: 60_000, current: undefined }));
+    return response.error ?? (await world.settle(transactions.add(id, response, partitions)));
+  };
+  await world.settle(world.broker(1).transactions.find('x'));
+  await world.run(1000);
+  expect([await open('a', many), await open('b', many)]).toEqual([undefined, undefined]);
+  await world.restart(HEAP_BYTES);
+  expect([await open('c', many), await open('c', many.slice(0, 1))]).toEqual(['TRANSACTION_ABORTABLE', undefined]);
+});
+
 test('budgets: states of share groups are refused, and fit again after a deletion', async () => {
   const world = await World.open('share states');
   const start = async (groupId: string): Promise<string> => {
