@@ -34,7 +34,7 @@ class LetterWorld extends ShareWorld {
       [DEAD_TOPIC]: 'dlq.jobs',
       'errors.deadletterqueue.copy.record.enable': 'true',
     });
-    world.controller.createTopic(SHARE_STATE_TOPIC, [[1, 3]], {
+    world.controller.createTopic(SHARE_STATE_TOPIC, [[1, 3, 2]], {
       'min.insync.replicas': '1',
       'cleanup.policy': 'compact',
     });
