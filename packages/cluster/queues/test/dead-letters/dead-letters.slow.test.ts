@@ -93,8 +93,7 @@ class LetterWorld extends ShareWorld {
   async problems(): Promise<readonly ClusterProblem[]> {
     const channel = this.client.rpc.connect('broker-3:19100', { purpose: 'client', clientId: 'test' });
     const asked = channel.call(ApiService.describeProblems, DescribeProblemsRequest.create({}), { timeoutMs: 20_000 });
-    // The topic of the states has two replicas here, so that faults can be aimed at it.
-    return (await this.settle(asked)).problems.filter(({ kind }) => kind !== 'too-few-replicas');
+    return (await this.settle(asked)).problems;
   }
 
   get lettersAppended(): number {
