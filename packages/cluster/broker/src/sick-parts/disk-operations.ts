@@ -1,8 +1,5 @@
-import type { Clock, Disk, DiskFile, DiskLane } from '@moldau/base';
+import type { Disk, DiskFile, DiskLane } from '@moldau/base';
 import { StallMeter } from '@moldau/metadata';
-
-/** The mean duration of flushes covers about this much time. */
-const FLUSH_MEAN_MS = 2_000;
 
 /** Queries are kept apart: a frozen file system still answers them, which is no progress of the other work. */
 export type Kind = 'flushes' | 'reads' | 'queries' | 'others';
@@ -19,7 +16,6 @@ interface Cohort {
  */
 export class Operations {
   readonly meter: StallMeter = new StallMeter();
-  readonly #clock: Clock;
   readonly #isHeld: () => boolean;
   #newer = this.#cohort();
   #older = this.#cohort();
@@ -27,12 +23,9 @@ export class Operations {
   #olderMs = 0;
   #isOverdue = false;
   #waitedMs = 0;
-  #flushMs = 0;
-  #flushedAtMs = Number.NEGATIVE_INFINITY;
 
   /** @param isHeld whether the work waits for more than these operations, so that the meter sees no progress in their ends */
-  constructor(clock: Clock, isHeld: () => boolean = () => false) {
-    this.#clock = clock;
+  constructor(isHeld: () => boolean = () => false) {
     this.#isHeld = isHeld;
   }
 
@@ -45,33 +38,11 @@ export class Operations {
     return this.#waitedMs;
   }
 
-  /** The mean duration of the recent flushes. */
-  get flushMs(): number {
-    return this.#flushMs;
-  }
-
   /** Returns the same promise. Its caller handles a failure. */
   watch<T>(operation: Promise<T>): Promise<T> {
     this.#newer.count++;
     operation.then(this.#newer.ended, this.#newer.ended);
     return operation;
-  }
-
-  /** As {@link watch}, and measures the duration. */
-  watchFlush<T>(flush: Promise<T>): Promise<T> {
-    const cohort = this.#newer;
-    const startMs = this.#clock.nowMs();
-    const ended = (): void => {
-      const endMs = this.#clock.nowMs();
-      // Each flush stands for the time since the one before, so a single test tells of an idle disk.
-      const weight = Math.min(1, (endMs - this.#flushedAtMs) / FLUSH_MEAN_MS);
-      this.#flushMs += weight * (endMs - startMs - this.#flushMs);
-      this.#flushedAtMs = endMs;
-      cohort.ended();
-    };
-    cohort.count++;
-    flush.then(ended, ended);
-    return flush;
   }
 
   tick(tick: { readonly elapsedMs: number; readonly limitMs: number }): void {
@@ -91,7 +62,8 @@ export class Operations {
       cohort.count--;
       if (this.#isOverdue && this.#older.count > 0) return;
       this.#waitedMs = 0;
-      if (!this.#isHeld()) this.meter.progressed();
+      if (this.#isHeld()) this.meter.answered();
+      else this.meter.progressed();
     };
     const cohort = { count: 0, ended };
     return cohort;
@@ -131,8 +103,8 @@ function watchedFile(file: DiskFile, operations: Operations): DiskFile {
     size: () => operations.watch(file.size()),
     read: (position, into) => operations.watch(file.read(position, into)),
     write: (position, parts) => operations.watch(file.write(position, parts)),
-    sync: () => operations.watchFlush(file.sync()),
-    writeDurably: (position, parts, io) => operations.watchFlush(file.writeDurably(position, parts, io)),
+    sync: () => operations.watch(file.sync()),
+    writeDurably: (position, parts, io) => operations.watch(file.writeDurably(position, parts, io)),
     truncate: (size) => operations.watch(file.truncate(size)),
     close: () => operations.watch(file.close()),
   };

@@ -7,7 +7,7 @@
  * A query, such as that of the free space, also counts after {@link QUERY_HANG_MS}.
  */
 import { type Disk, DiskError, type Logger, LogThrottle, type Ports } from '@moldau/base';
-import { DISK_HANG_MS, longWaitMs } from '@moldau/metadata';
+import { DISK_HANG_MS, longWaitMs, type StallReading, worseReading } from '@moldau/metadata';
 import { abandonableDisk, DiskWaits } from './abandonable-disk.ts';
 import { type Kind, Operations, watchedDisk } from './disk-operations.ts';
 
@@ -47,11 +47,7 @@ export class DiskWatch {
   /** As of the last tick. */
   #online: readonly OnlineDirectory[] = [];
 
-  constructor(
-    ports: Pick<Ports, 'clock' | 'disk' | 'timers' | 'stopProcess'>,
-    logger: Logger,
-    paths: readonly string[],
-  ) {
+  constructor(ports: Pick<Ports, 'disk' | 'timers' | 'stopProcess'>, logger: Logger, paths: readonly string[]) {
     this.#stopProcess = ports.stopProcess;
     this.#logger = logger;
     this.#throttle = new LogThrottle(ports.timers);
@@ -59,12 +55,10 @@ export class DiskWatch {
       .toSorted((left, right) => right.length - left.length)
       .map((path) => {
         const operations = {
-          flushes: new Operations(ports.clock, () =>
-            this.#online.some((each) => each.isRollingJournal && each.path === path),
-          ),
-          reads: new Operations(ports.clock),
-          queries: new Operations(ports.clock),
-          others: new Operations(ports.clock),
+          flushes: new Operations(() => this.#online.some((each) => each.isRollingJournal && each.path === path)),
+          reads: new Operations(),
+          queries: new Operations(),
+          others: new Operations(),
         };
         const waits = new DiskWaits((err) => {
           if (err instanceof DiskError) logger.warn('a file on an abandoned disk cannot be closed', { path, err });
@@ -77,7 +71,7 @@ export class DiskWatch {
   }
 
   /**
-   * Called periodically. Returns the directory that has stalled most.
+   * Called periodically. Returns the directory that has stalled most, with the highest burden of all.
    *
    * @param online the directories that count. The replicas of the others are offline already
    * @param tick.tests the directories that are tested: all, those whose other work stalls, or none
@@ -85,16 +79,17 @@ export class DiskWatch {
   tick(
     online: readonly OnlineDirectory[],
     tick: { readonly elapsedMs: number; readonly limitMs: number; readonly tests: 'all' | 'stalled' | 'none' },
-  ): { readonly path: string; readonly stalledMs: number } {
+  ): StallReading & { readonly path: string } {
     this.#online = online;
-    let worst = { path: '', stalledMs: 0 };
+    let worst = { path: '', stalledMs: 0, isOver: true, burdenMs: 0 };
     for (const directory of this.#directories) {
       const { path, flushes, reads, queries, others } = directory;
       for (const operations of [flushes, reads, queries, others]) operations.tick(tick);
       this.#noteWait(directory, tick.limitMs);
       if (!online.some((each) => each.path === path)) continue;
-      const stalledMs = this.stalledMs(path);
-      if (stalledMs > worst.stalledMs) worst = { path, stalledMs };
+      const reading = readingOf(directory);
+      const burdenMs = Math.max(worst.burdenMs, reading.burdenMs);
+      worst = { ...(reading.stalledMs > worst.stalledMs ? { ...reading, path } : worst), burdenMs };
       if (directory.test !== undefined || tick.tests === 'none') continue;
       directory.pausedMs += tick.elapsedMs;
       const waitedMs = Math.max(queries.waitedMs, others.waitedMs);
@@ -106,24 +101,10 @@ export class DiskWatch {
     return worst;
   }
 
-  /** For the slowest directory that counts: how long its flushes lately take, or its current wait if that is longer. */
-  get latencyMs(): number {
-    const online = this.#directories.filter(({ path }) => this.#online.some((each) => each.path === path));
-    return Math.max(0, ...online.map((each) => Math.max(each.flushes.flushMs, currentWaitMs(each))));
-  }
-
   /** Returns for how long the data directory with this path has stalled lately. */
   stalledMs(path: string): number {
     const directory = this.#directoryOf(path);
-    if (directory === undefined) return 0;
-    return Math.max(directory.flushes.meter.stalledMs, directory.reads.meter.stalledMs, queryHangMs(directory));
-  }
-
-  /** Whether the data directory with this path has worked for a while since its last stall. */
-  isStallOver(path: string): boolean {
-    const directory = this.#directoryOf(path);
-    if (directory === undefined) return true;
-    return directory.flushes.meter.isOver && directory.reads.meter.isOver && queryHangMs(directory) === 0;
+    return directory === undefined ? 0 : readingOf(directory).stalledMs;
   }
 
   /** Returns the length of the current wait for this data directory, once it has reached the limit. */
@@ -187,6 +168,12 @@ export class DiskWatch {
   #directoryOf(path: string): Directory | undefined {
     return this.#directories.find((each) => path === each.path || path.startsWith(`${each.path}/`));
   }
+}
+
+function readingOf(directory: Directory): StallReading {
+  const hangMs = queryHangMs(directory);
+  const query = { stalledMs: hangMs, isOver: hangMs === 0, burdenMs: hangMs };
+  return worseReading(worseReading(directory.flushes.meter, directory.reads.meter), query);
 }
 
 function currentWaitMs(directory: Directory): number {

@@ -13,11 +13,10 @@ import {
   isActive,
   longWaitMs,
   REPORTED_STALL_MS,
+  reportedReading,
   StallMeter,
-  stallWindowMs,
 } from '@moldau/metadata';
 import { type PeerStall, type PingMessage, ReplicationService } from '@moldau/proto';
-import { StreamBreaks } from './stream-breaks.ts';
 
 /** Larger than a jumbo frame, and small enough for the first window of a TCP connection. */
 const PADDING = new Uint8Array(10_000);
@@ -26,16 +25,10 @@ const INTERVAL_MS_MIN = 200;
 const INTERVAL_MS_PER_BROKER = 20;
 /** Time between two routine pings, which go to one broker after the other. */
 const ROUTINE_MS = 1_000;
-/**
- * A ping is slow if it takes this share of the limit longer than the one before, so distance does not count. By default,
- * that is the time in which TCP repeats a lost packet.
- */
-const SLOW_SHARE = 1 / 10;
 
 /** Another broker. */
 interface Peer {
   readonly meter: StallMeter;
-  readonly breaks: StreamBreaks;
   channel: RpcChannel;
   /** Whether a ping has got through the handshake of this channel. */
   isConnected: boolean;
@@ -48,10 +41,6 @@ interface Peer {
   isAwaited: boolean;
   /** Time since the last ping was sent. A pause after a late answer would hide a part of the next stall. */
   sinceSentMs: number;
-  /** The wait for the last answer. */
-  roundTripMs: number;
-  /** Time since a ping was last slow. */
-  sinceSlowMs: number;
 }
 
 /** What the active controller has asked for, and the state of this broker. */
@@ -90,34 +79,25 @@ export class PeerPings {
     }));
   }
 
-  /** Called periodically. Returns the peers that have stalled. */
+  /** Called periodically. Returns the peers that have kept this broker waiting, worst first. */
   tick(brokers: ClusterImage['brokers'], tests: PingTests, elapsedMs: number): PeerStall[] {
     this.#follow(brokers);
     const stalls: PeerStall[] = [];
-    const tick = { elapsedMs, limitMs: limitMs(tests) };
+    // Half of a long wait is left to the distance of a peer.
+    const tick = { elapsedMs, limitMs: limitMs(tests), freeMs: longWaitMs(limitMs(tests)) / 2 };
     for (const [brokerId, peer] of this.#peers) {
-      const { meter, breaks } = peer;
-      meter.tick(peer.isAwaited, tick);
-      breaks.tick(tick);
+      peer.meter.tick(peer.isAwaited, tick);
       peer.sinceSentMs += elapsedMs;
-      const isSlow = meter.waitedMs >= peer.roundTripMs + tick.limitMs * SLOW_SHARE;
-      peer.sinceSlowMs = isSlow ? 0 : peer.sinceSlowMs + elapsedMs;
-      const [stalledMs, breaksMs] = [meter.stalledMs, breaks.stalledMs];
-      if (stalledMs + breaksMs > 0)
-        stalls.push({ brokerId, stalledMs, breaksMs, isOver: meter.isOver && breaks.isOver });
+      const reading = reportedReading(peer.meter, tick.limitMs);
+      if (reading.stalledMs + reading.burdenMs > 0) stalls.push({ brokerId, ...reading });
     }
     this.#routineMs += elapsedMs;
     this.#begin(tests);
-    return stalls;
+    return stalls.sort((left, right) => right.stalledMs - left.stalledMs || right.burdenMs - left.burdenMs);
   }
 
   streamBroke(brokerId: NodeId): void {
-    this.#peers.get(brokerId)?.breaks.add();
-  }
-
-  /** Returns the peers whose pings have lately been slow. */
-  slowIds(limitMs: number): NodeId[] {
-    return [...this.#peers].filter(([, { sinceSlowMs }]) => sinceSlowMs < stallWindowMs(limitMs)).map(([id]) => id);
+    this.#peers.get(brokerId)?.meter.broke();
   }
 
   /** Returns the peers that have not answered for the limit. */
@@ -178,11 +158,8 @@ export class PeerPings {
         isOpen: false,
         isAwaited: false,
         sinceSentMs: Number.POSITIVE_INFINITY,
-        roundTripMs: 0,
-        sinceSlowMs: Number.POSITIVE_INFINITY,
       };
-      const meters = { meter: new StallMeter(), breaks: new StreamBreaks() };
-      this.#peers.set(brokerId, { ...meters, channel: this.#connect(broker.grpcAddress), ...idle });
+      this.#peers.set(brokerId, { meter: new StallMeter(), channel: this.#connect(broker.grpcAddress), ...idle });
     }
   }
 
@@ -214,7 +191,6 @@ export class PeerPings {
     peer.hasController = isAnswered && response?.lacksController !== true;
     if (isAnswered) {
       peer.isConnected = true;
-      peer.roundTripMs = peer.meter.waitedMs;
       peer.meter.progressed();
       return;
     }

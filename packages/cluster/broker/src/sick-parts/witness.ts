@@ -1,5 +1,5 @@
 import type { MetadataOffset, NodeId, Ports, RpcHandler } from '@moldau/base';
-import { type ClusterImage, longWaitMs, REPORTED_STALL_MS, StallMeter } from '@moldau/metadata';
+import { type ClusterImage, longWaitMs, REPORTED_STALL_MS, reportedReading, StallMeter } from '@moldau/metadata';
 import type { HeartbeatResponse, PeerStall, Stalls } from '@moldau/proto';
 import type { DiskWatch, OnlineDirectory } from './disk-watch.ts';
 import { PeerPings, type PingTests } from './peer-pings.ts';
@@ -9,8 +9,6 @@ const PEERS_MAX = 32;
 const PATH_LENGTH_MAX = 300;
 /** A heartbeat is sent at once when a stall has changed by this share of the limit. */
 const STEP_SHARE = 1 / 8;
-/** Flushes below this share of the limit are too short to add up to a long wait. */
-const LATENCY_SHARE_MIN = 1 / 32;
 /** A follower that was awaited stays in the report for this long, so that one heartbeat may be lost. */
 const AWAITED_MS = 1_000;
 /** After this many limits, the controller has demoted a broker even among busy ones, if it can. */
@@ -50,7 +48,7 @@ export class Witness {
     this.#pings = new PeerPings(ports, context.nodeId);
   }
 
-  /** Undefined if nothing has stalled, and the disks and pings are fast. */
+  /** Undefined if nothing has lately kept this broker waiting. */
   get stalls(): Stalls | undefined {
     return this.#stalls;
   }
@@ -145,29 +143,26 @@ export class Witness {
     if (offset > this.#appliedOffset) this.#metadata.progressed();
     this.#appliedOffset = offset;
     this.#metadata.tick(metadata.lag > 0, tick);
-    const disk = disks.tick(onlineDirectories(), { ...tick, tests: this.#tests.testsDisks ? 'all' : 'stalled' });
-    const metadataMs = this.#metadata.stalledMs;
-    const { latencyMs } = disks;
-    const diskLatencyMs = latencyMs < tick.limitMs * LATENCY_SHARE_MIN ? 0 : Math.round(latencyMs);
-    const slowIds = this.#pings.slowIds(tick.limitMs).slice(0, PEERS_MAX);
-    const peerCount = peers.length + slowIds.length + this.#awaited.size;
-    if (disk.stalledMs + diskLatencyMs + metadataMs + peerCount === 0) return undefined;
+    const worst = disks.tick(onlineDirectories(), { ...tick, tests: this.#tests.testsDisks ? 'all' : 'stalled' });
+    const [disk, changes] = [reportedReading(worst, tick.limitMs), reportedReading(this.#metadata, tick.limitMs)];
+    const ownMs = disk.stalledMs + disk.burdenMs + changes.stalledMs + changes.burdenMs;
+    if (ownMs + peers.length + this.#awaited.size === 0) return undefined;
     return {
-      diskMs: Math.round(disk.stalledMs),
-      diskPath: disk.path.slice(-PATH_LENGTH_MAX),
-      diskLatencyMs,
-      isDiskStallOver: disks.isStallOver(disk.path),
-      metadataMs: Math.round(metadataMs),
-      isMetadataStallOver: this.#metadata.isOver,
-      peers: peers.slice(0, PEERS_MAX).map((each) => ({ ...each, stalledMs: Math.round(each.stalledMs) })),
+      diskMs: disk.stalledMs,
+      diskPath: worst.path.slice(-PATH_LENGTH_MAX),
+      diskBurdenMs: disk.burdenMs,
+      isDiskStallOver: disk.isOver,
+      metadataMs: changes.stalledMs,
+      metadataBurdenMs: changes.burdenMs,
+      isMetadataStallOver: changes.isOver,
+      peers: peers.slice(0, PEERS_MAX),
       awaitedIds: [...this.#awaited.keys()].slice(0, PEERS_MAX),
-      slowIds,
     };
   }
 }
 
 /** Returns a text that changes only when a stall has changed by a step. */
 function coarseText({ diskMs, metadataMs, peers, awaitedIds }: Stalls, stepMs: number): string {
-  const longestMs = [diskMs, metadataMs, ...peers.map(({ stalledMs, breaksMs }) => stalledMs + breaksMs)];
+  const longestMs = [diskMs, metadataMs, ...peers.map(({ stalledMs }) => stalledMs).filter((ms) => ms > 0)];
   return `${longestMs.map((ms) => Math.floor(ms / stepMs)).join()} ${awaitedIds.join()}`;
 }

@@ -4,7 +4,6 @@ import { expect, test, vi } from 'vitest';
 import { DiskWatch } from '../../src/sick-parts/disk-watch.ts';
 
 const ONLINE = [{ path: '/data', isRollingJournal: false }];
-const clock = { nowMs: () => 0 };
 
 /** Starts a read at each of 50 ticks, and returns the stall at the end. */
 async function stalledMs(ticksOf: (read: number) => number): Promise<number> {
@@ -42,7 +41,7 @@ test.each([
   [false, 0],
 ])('disk watch: short operations add up if they roll the journal: %s', async (isRollingJournal, expectedMs) => {
   const disk = { open: async () => ({ sync: () => Promise.resolve() }) };
-  const watch = new DiskWatch({ disk, clock } as unknown as Ports, {} as Logger, ['/data', '/other']);
+  const watch = new DiskWatch({ disk } as unknown as Ports, {} as Logger, ['/data', '/other']);
   const file = await watch.disk.open('/data/journal', { lane: 'journal', mode: 'existing' });
   const online = [
     { path: '/data', isRollingJournal },
@@ -57,7 +56,7 @@ test.each([
 
 test('disk watch: a disk that answers during a long roll of the journal does not hang', async () => {
   const disk = { open: async () => ({ sync: () => Promise.resolve() }) };
-  const watch = new DiskWatch({ disk, clock } as unknown as Ports, { warn: vi.fn() } as unknown as Logger, ['/data']);
+  const watch = new DiskWatch({ disk } as unknown as Ports, { warn: vi.fn() } as unknown as Logger, ['/data']);
   const file = await watch.disk.open('/data/journal', { lane: 'journal', mode: 'existing' });
   for (let passedMs = 0; passedMs < 12_000; passedMs += 100) {
     watch.tick([{ path: '/data', isRollingJournal: true }], { elapsedMs: 100, limitMs: 2000, tests: 'none' });
@@ -69,36 +68,35 @@ test('disk watch: a disk that answers during a long roll of the journal does not
 
 test('disk watch: a roll of the journal hangs if it waits for its directory, and no test hides that', async () => {
   const disk = { syncDirectory: () => Promise.withResolvers().promise, open: vi.fn() };
-  const watch = new DiskWatch({ disk, clock } as unknown as Ports, { warn: vi.fn() } as unknown as Logger, ['/data']);
+  const watch = new DiskWatch({ disk } as unknown as Ports, { warn: vi.fn() } as unknown as Logger, ['/data']);
   void watch.disk.syncDirectory('/data/journal');
   for (let passedMs = 0; passedMs < 12_000; passedMs += 100)
     watch.tick([{ path: '/data', isRollingJournal: true }], { elapsedMs: 100, limitMs: 2000, tests: 'all' });
-  expect([watch.hangs('/data'), watch.latencyMs]).toEqual([true, 12_000]);
+  expect([watch.hangs('/data'), watch.unansweredMs('/data')]).toEqual([true, 12_000]);
   expect(disk.open).not.toHaveBeenCalled();
 });
 
-test('disk watch: the latency is the mean of the recent flushes, or a longer wait', async () => {
-  let nowMs = 0;
-  let flushed = Promise.withResolvers<void>();
-  const disk = { open: async () => ({ sync: () => flushed.promise }) };
-  const watch = new DiskWatch({ disk, clock: { nowMs: () => nowMs } } as unknown as Ports, {} as Logger, ['/data']);
-  const file = await watch.disk.open('/data/journal', { lane: 'journal', mode: 'existing' });
-  /** Returns the latency just before the end of the flush, and after it. */
-  const flush = async (ms: number): Promise<number[]> => {
-    flushed = Promise.withResolvers();
-    const syncing = file.sync();
-    nowMs += ms;
-    watch.tick(ONLINE, { elapsedMs: ms, limitMs: 2000, tests: 'none' });
-    const beforeMs = watch.latencyMs;
-    flushed.resolve();
-    await syncing;
-    return [beforeMs, watch.latencyMs];
-  };
-  expect(await flush(200)).toEqual([200, 200]);
-  expect(await flush(1000)).toEqual([1000, 600]);
-  nowMs += 60_000;
-  expect(await flush(5)).toEqual([600, 5]);
-});
+test.each([false, true])(
+  'disk watch: the burden is that of single flushes, also in a roll: %s',
+  async (isRollingJournal) => {
+    let flushed = Promise.withResolvers<void>();
+    const disk = { open: async () => ({ sync: () => flushed.promise }) };
+    const watch = new DiskWatch({ disk } as unknown as Ports, {} as Logger, ['/data']);
+    const file = await watch.disk.open('/data/journal', { lane: 'journal', mode: 'existing' });
+    /** Returns the burden just before the end of the flush. */
+    const flush = async (tickCount: number): Promise<number> => {
+      flushed = Promise.withResolvers();
+      const syncing = file.sync();
+      const tick = () =>
+        watch.tick([{ path: '/data', isRollingJournal }], { elapsedMs: 100, limitMs: 2000, tests: 'none' });
+      const burdensMs = Array.from({ length: tickCount }, () => tick().burdenMs);
+      flushed.resolve();
+      await syncing;
+      return Math.round((burdensMs.at(-1) ?? 0) / 10) * 10;
+    };
+    expect([await flush(4), await flush(5)]).toEqual([300, 500]);
+  },
+);
 
 /** A disk whose free space arrives only with `answer`. `pass` returns the stall at its end. */
 function withHangingSpace(writeDurably: () => Promise<void>) {
@@ -107,7 +105,7 @@ function withHangingSpace(writeDurably: () => Promise<void>) {
   const file = { path: '/data/file', writeDurably, read: done, close: done };
   const disk = { space: () => answer.promise, open: async () => file, removeFile: done };
   const logger = { warn: vi.fn(), info: vi.fn() } as unknown as Logger;
-  const watch = new DiskWatch({ disk, clock } as unknown as Ports, logger, ['/data']);
+  const watch = new DiskWatch({ disk } as unknown as Ports, logger, ['/data']);
   const scheduler = new Scheduler(new SimRandom(1));
   const pass = async (ms: number): Promise<number> => {
     let worst = { stalledMs: 0 };

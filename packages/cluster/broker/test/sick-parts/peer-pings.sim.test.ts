@@ -45,33 +45,30 @@ test.each([
       patienceMs: () => 0,
       changed: () => undefined,
     });
-    const reportedSlowIds = new Set<number>();
     for (let ms = 0; ms < 15_000; ms += TICK_MS) {
       await world.run(TICK_MS - 10);
       witness.told({ ...TESTS, testsDisks: false });
       await world.run(10);
       witness.tick(TICK_MS);
-      for (const id of witness.stalls?.slowIds ?? []) reportedSlowIds.add(id);
     }
-    // Only the first ping is slower than the one before it.
-    expect([...reportedSlowIds]).toEqual([1]);
-    if (isStall) expect(witness.stalls).toMatchObject({ peers: [{ brokerId: 1 }], awaitedIds: [], slowIds: [] });
-    else expect(witness.stalls).toBeUndefined();
+    expect(witness.stalls).toMatchObject({ peers: [{ brokerId: 1, isOver: !isStall }], awaitedIds: [] });
+    expect(witness.stalls?.peers.some(({ stalledMs }) => stalledMs > 0)).toBe(isStall);
   },
 );
 
-test('pings: a distant peer is slow only when a ping takes longer than usual', async () => {
+test('pings: a distant peer is a burden only when its pings take longer than distance explains', async () => {
   const world = new BrokerWorld('distant');
   await world.open(1);
   const pings = new PeerPings(world.client, 2);
-  const slowIdsAfter = async (durationMs: number, oneWayMs: number): Promise<number[]> => {
+  const burdenIdsAfter = async (durationMs: number, oneWayMs: number): Promise<number[]> => {
     world.network.setQuality('client', 'broker-1', { startMs: oneWayMs, endMs: oneWayMs + 1 });
     for (let ms = 0; ms < durationMs; ms += TICK_MS) {
       pings.tick(world.controller.image.brokers, TESTS, TICK_MS);
       await world.run(TICK_MS);
     }
-    return pings.slowIds(TESTS.stallLimitMs);
+    return pings.tick(world.controller.image.brokers, TESTS, TICK_MS).map(({ brokerId }) => brokerId);
   };
-  expect(await slowIdsAfter(10_000, 110)).toEqual([]);
-  expect(await slowIdsAfter(2000, 400)).toEqual([1]);
+  // The handshake is a burden too, until it has faded.
+  expect(await burdenIdsAfter(60_000, 110)).toEqual([]);
+  expect(await burdenIdsAfter(2000, 400)).toEqual([1]);
 });

@@ -16,9 +16,9 @@ import {
   secondsText,
   stallWindowMs,
 } from '@moldau/metadata';
-import { type Demotion, type HeartbeatRequest, Stalls } from '@moldau/proto';
+import type { Demotion, HeartbeatRequest, Stalls } from '@moldau/proto';
 import { STALL_TIME } from '@moldau/settings';
-import { demotedDomainsMax, type PastBreaks, type Sickness, type Witness, weighStalls } from './weigh-stalls.ts';
+import { demotedDomainsMax, NO_STALLS, type Sickness, type Witness, weighStalls } from './weigh-stalls.ts';
 
 /** The time of health before a broker is reinstated. It doubles with each demotion. */
 const DELAY = { msMin: 2_000, msMax: 60_000 } as const;
@@ -28,11 +28,6 @@ const SUSPECTS_MAX = 32;
 const CLEARED_FACTOR = 1.5;
 /** Above the interval of heartbeats, whatever the limit is. */
 const LATE_MS_MIN = 750;
-/** Time for which the stalls of links and metadata are remembered, to compare one broker with the others. */
-const MEMORY_MS = 60_000;
-/** A link counts as lost during a stall of this share of the limit. */
-const LOST_SHARE = 1 / 2;
-const NO_STALLS = Stalls.create({});
 
 /** A demotion, or without one the end of a demotion. */
 export interface DemotionChange {
@@ -58,15 +53,6 @@ interface Observed {
   /** When a heartbeat last ended a gap that had made it late. */
   returnedMs: number;
   stalls: Stalls;
-  /** When its link with each other broker was last reported to stall. */
-  readonly linkStalledMs: Map<NodeId, number>;
-  /** When each link was last reported to be lost. */
-  readonly linkLostMs: Map<NodeId, number>;
-  readonly pastBreaks: Map<NodeId, PastBreaks>;
-  /** When it last reported a stall of its metadata. */
-  metadataStalledMs: number;
-  /** A moving average of these reports. */
-  metadataMeanMs: number;
   /** That of its last heartbeat. */
   patienceMs: number;
   /** Since when its heartbeats have said that they get no response. */
@@ -136,15 +122,6 @@ export class Demotions {
     observed.heardMs = this.#nowMs;
     observed.stalls = stalls;
     observed.patienceMs = patienceMs;
-    if (stalls.metadataMs > 0) observed.metadataStalledMs = this.#nowMs;
-    for (const peer of stalls.peers) {
-      const other = this.#observed.get(peer.brokerId);
-      observed.linkStalledMs.set(peer.brokerId, this.#nowMs);
-      other?.linkStalledMs.set(brokerId, this.#nowMs);
-      if (peer.stalledMs + peer.breaksMs < this.#limitMs * LOST_SHARE) continue;
-      observed.linkLostMs.set(peer.brokerId, this.#nowMs);
-      other?.linkLostMs.set(brokerId, this.#nowMs);
-    }
     observed.unansweredSinceMs = unanswered ? (observed.unansweredSinceMs ?? this.#nowMs) : undefined;
   }
 
@@ -157,7 +134,7 @@ export class Demotions {
     const fromMs = this.#nowMs - stallWindowMs(tick.limitMs);
     this.#pastLimits = this.#pastLimits.filter(({ limitMs, atMs }) => limitMs > tick.limitMs && atMs > fromMs);
     this.#pastLimits.push({ limitMs: tick.limitMs, atMs: this.#nowMs });
-    const witnesses = this.#limitMs === 0 ? [] : this.#witnesses(image, tick.elapsedMs);
+    const witnesses = this.#limitMs === 0 ? [] : this.#witnesses(image);
     if (witnesses.length < this.#witnessCount)
       for (const { brokerId } of witnesses) present(this.#observed.get(brokerId), 'a witness').isNeeded = true;
     this.#witnessCount = witnesses.length;
@@ -168,27 +145,21 @@ export class Demotions {
     return demoted.map((brokerId) => ({ brokerId, demotion: undefined, cause: `${STALL_TIME} is 0` }));
   }
 
-  #witnesses(image: ClusterImage, elapsedMs: number): Witness[] {
+  #witnesses(image: ClusterImage): Witness[] {
     for (const brokerId of this.#observed.keys()) if (!image.brokers.has(brokerId)) this.#observed.delete(brokerId);
     const witnesses: Witness[] = [];
     const allHeardMs = this.#allHeardMs(image);
     for (const broker of image.brokers.values()) {
       const observed = this.#of(broker);
-      this.#remember(observed, elapsedMs);
       if (isActive(broker))
         witnesses.push({
           brokerId: broker.brokerId,
-          ...(this.#isLate(observed) ? { stalls: undefined } : this.#reportOf(observed)),
+          stalls: this.#isLate(observed) ? undefined : this.#reportOf(observed),
           // Brokers need time to find a new controller. Later, the others must have been heard since this one was due.
           mayLackController:
             this.#nowMs < this.#lateAfterMs ||
             (observed.heardMs ?? Number.NEGATIVE_INFINITY) + HEARTBEAT_MS_MAX >= allHeardMs,
           isDemoted: broker.demotion !== undefined,
-          latelyStalledIds: [...observed.linkStalledMs.keys()],
-          latelyLostIds: [...observed.linkLostMs.keys()],
-          pastBreaks: observed.pastBreaks,
-          hasLatelyAwaitedMetadata: this.#nowMs - observed.metadataStalledMs < MEMORY_MS,
-          metadataMeanMs: observed.metadataMeanMs,
           patienceMs: observed.patienceMs,
         });
       else Object.assign(observed, { suspectedUntilMs: 0, trustedMs: this.#nowMs, unwellMs: this.#nowMs });
@@ -211,32 +182,18 @@ export class Demotions {
     return allHeardMs;
   }
 
-  #remember(observed: Observed, elapsedMs: number): void {
-    const { linkStalledMs, linkLostMs, pastBreaks } = observed;
-    for (const [peerId, atMs] of linkLostMs) if (this.#nowMs - atMs >= MEMORY_MS) linkLostMs.delete(peerId);
-    // The last report of a broker that is gone must not go on counting.
-    const { peers, metadataMs } = this.#isLate(observed) ? NO_STALLS : observed.stalls;
-    const moved = (meanMs: number, ms: number): number => meanMs + ((ms - meanMs) * elapsedMs) / MEMORY_MS;
-    observed.metadataMeanMs = moved(observed.metadataMeanMs, metadataMs);
-    for (const [peerId, atMs] of linkStalledMs) {
-      const breaksMs = peers.find(({ brokerId }) => brokerId === peerId)?.breaksMs ?? 0;
-      const { meanMs = 0, reportedMs = 0 } = pastBreaks.get(peerId) ?? {};
-      pastBreaks.set(peerId, {
-        meanMs: moved(meanMs, breaksMs),
-        reportedMs: breaksMs > 0 ? reportedMs + elapsedMs : 0,
-      });
-      if (this.#nowMs - atMs < MEMORY_MS) continue;
-      linkStalledMs.delete(peerId);
-      pastBreaks.delete(peerId);
-    }
-  }
-
-  /** Returns the report of a broker, without the waits that this controller may have caused. */
-  #reportOf({ stalls, unansweredSinceMs = this.#nowMs }: Observed): Pick<Witness, 'stalls' | 'unansweredMs'> {
+  /**
+   * Returns the report of a broker, without the waits that this controller may have caused. One whose heartbeats get no
+   * response cannot know of the metadata that it lacks, so that time counts as a wait for it.
+   */
+  #reportOf({ stalls, unansweredSinceMs = this.#nowMs }: Observed): Stalls {
     const unexcused = (ms: number): number => Math.max(0, ms - this.#patienceMs);
+    const unansweredMs = unexcused(this.#nowMs - unansweredSinceMs - this.#handoverMs);
     return {
-      stalls: { ...stalls, metadataMs: unexcused(stalls.metadataMs) },
-      unansweredMs: unexcused(this.#nowMs - unansweredSinceMs - this.#handoverMs),
+      ...stalls,
+      metadataMs: Math.max(unexcused(stalls.metadataMs), unansweredMs),
+      metadataBurdenMs: Math.max(stalls.metadataBurdenMs, unansweredMs),
+      isMetadataStallOver: stalls.isMetadataStallOver && unansweredMs === 0,
     };
   }
 
@@ -259,14 +216,13 @@ export class Demotions {
   #suspect(image: ClusterImage, witnesses: readonly Witness[]): void {
     const named = new Set<NodeId>();
     this.#hasSlowDisk = false;
-    for (const { brokerId, stalls, unansweredMs = 0, isDemoted } of witnesses) {
+    for (const { brokerId, stalls, isDemoted } of witnesses) {
       const { diskMs, metadataMs, awaitedIds, peers } = stalls ?? NO_STALLS;
-      if (stalls === undefined || isDemoted || diskMs + metadataMs + unansweredMs + awaitedIds.length > 0)
-        named.add(brokerId);
+      if (stalls === undefined || isDemoted || diskMs + metadataMs + awaitedIds.length > 0) named.add(brokerId);
       for (const id of awaitedIds) named.add(id);
       // Either end may be at fault, unless one is known to be.
-      for (const { brokerId: peerId } of isDemoted ? [] : peers)
-        if (!isDemotedIn(image, peerId)) named.add(brokerId).add(peerId);
+      for (const { brokerId: peerId, stalledMs } of isDemoted ? [] : peers)
+        if (stalledMs > 0 && !isDemotedIn(image, peerId)) named.add(brokerId).add(peerId);
       this.#hasSlowDisk ||= diskMs > 0 && !isDemoted;
     }
     const suspects: NodeId[] = [];
@@ -308,7 +264,7 @@ export class Demotions {
       if (unwell.has(brokerId) || !(isDue || isCrowded || observed.isNeeded)) continue;
       const cause = isDue
         ? `it has been healthy for ${secondsText(healthyMs)}`
-        : 'it is healthy, and another broker is sick or down';
+        : 'it is no longer sick, and another broker is sick or down';
       changes.push({ brokerId, demotion: undefined, cause });
     }
     return [...changes, ...newlySick.map(([brokerId, sickness]) => this.#demote(brokerId, sickness))];
@@ -333,11 +289,6 @@ export class Demotions {
     const observed = {
       brokerEpoch,
       stalls: NO_STALLS,
-      linkStalledMs: new Map<NodeId, number>(),
-      linkLostMs: new Map<NodeId, number>(),
-      pastBreaks: new Map<NodeId, PastBreaks>(),
-      metadataStalledMs: Number.NEGATIVE_INFINITY,
-      metadataMeanMs: 0,
       returnedMs: Number.NEGATIVE_INFINITY,
       patienceMs: 0,
       suspectedUntilMs: 0,

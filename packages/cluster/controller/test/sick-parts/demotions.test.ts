@@ -74,31 +74,23 @@ test('demotions: a second broker of three is demoted only in place of one that i
 });
 
 test.each([
-  { others: { 3: { metadataMs: 500 } }, agoMs: 1000, limitMs: 4000 },
-  { others: { 3: { metadataMs: 500 } }, agoMs: 10_000, limitMs: 4000 },
-  { others: { 3: { metadataMs: 500 } }, agoMs: 60_000, limitMs: 2000 },
-  { others: {}, agoMs: 1000, limitMs: 2000 },
-])('demotions: a wait for metadata has a limit of $limitMs ms, $agoMs ms after $others', (of) => {
+  { others: { metadataMs: 500, metadataBurdenMs: 400 }, limitMs: 3000 },
+  { others: { metadataBurdenMs: 900 }, limitMs: 2700 },
+  { others: { metadataBurdenMs: 200 }, limitMs: 2000 },
+  { others: {}, limitMs: 2000 },
+])('demotions: a wait for metadata has a limit of $limitMs ms beside $others', (of) => {
   const watched = new Watched();
-  watched.run(100, of.others);
-  watched.run(of.agoMs);
-  expect(watched.run(200, { 1: { metadataMs: of.limitMs - 100 } })).toEqual([]);
-  expect(watched.run(100, { 1: { metadataMs: of.limitMs } })).toEqual(['-1 2000']);
+  const waiting = (ms: number) => ({ 1: { metadataMs: ms, metadataBurdenMs: ms }, 3: of.others });
+  expect(watched.run(200, waiting(of.limitMs - 100))).toEqual([]);
+  expect(watched.run(100, waiting(of.limitMs))).toEqual(['-1 2000']);
 });
 
 test.each([
   { othersMs: 0, changes: ['-1 2000'] },
   { othersMs: 1000, changes: [] },
 ])('demotions: metadata that keeps stuttering leads to $changes while others wait $othersMs ms at times', (of) => {
-  const watched = new Watched();
-  watched.run(5000, { 3: { metadataMs: 1000 } });
-  const stutters = { 1: { metadataMs: 3000 } };
-  const round = () => [
-    ...watched.run(8000, stutters),
-    ...watched.run(12_000, { ...stutters, 2: { metadataMs: of.othersMs } }),
-  ];
-  watched.run(10_000, { 2: { metadataMs: of.othersMs } });
-  expect([...round(), ...round()]).toEqual(of.changes);
+  const stutters = { 1: { metadataMs: 3000, metadataBurdenMs: 2500 }, 2: { metadataBurdenMs: of.othersMs } };
+  expect(new Watched().run(40_000, stutters)).toEqual(of.changes);
 });
 
 test('demotions: a broker that waits for metadata stays demoted and suspected, also while most others wait', () => {
@@ -109,7 +101,11 @@ test('demotions: a broker that waits for metadata stays demoted and suspected, a
 });
 
 const lost = (...ids: number[]): Partial<Stalls> => ({
-  peers: ids.map((brokerId) => ({ brokerId, stalledMs: 2000, breaksMs: 0, isOver: false })),
+  peers: ids.map((brokerId) => ({ brokerId, stalledMs: 2000, burdenMs: 0, isOver: false })),
+});
+
+const burdened = (brokerId: number, burdenMs: number): Partial<Stalls> => ({
+  peers: [{ brokerId, stalledMs: 0, burdenMs, isOver: true }],
 });
 
 test.each([
@@ -143,7 +139,7 @@ test('demotions: a new controller does not blame the first broker that reports i
 
 test('demotions: a controller that is cut off is no witness against the first broker that it misses', () => {
   const watched = new Watched();
-  const stalls = { 1: { peers: [{ brokerId: 2, stalledMs: 1500, breaksMs: 0, isOver: false }] } };
+  const stalls = { 1: { peers: [{ brokerId: 2, stalledMs: 1500, burdenMs: 0, isOver: false }] } };
   watched.run(2000);
   watched.silentIds = [2];
   watched.run(400);
@@ -164,13 +160,13 @@ test('demotions: a new controller is a witness against a silent broker only afte
 test.each<[string, (isOver: boolean) => Partial<Stalls>]>([
   ['a disk', (isOver) => ({ ...HANGS, isDiskStallOver: isOver })],
   ['the metadata', (isOver) => ({ metadataMs: 2000, isMetadataStallOver: isOver })],
-  ['one link', (isOver) => ({ peers: [{ brokerId: 1, stalledMs: 2000, breaksMs: 0, isOver }] })],
+  ['one link', (isOver) => ({ peers: [{ brokerId: 1, stalledMs: 2000, burdenMs: 0, isOver }] })],
   [
     'two links',
     (isOver) => ({
       peers: [
-        { brokerId: 1, stalledMs: 2000, breaksMs: 0, isOver: true },
-        { brokerId: 3, stalledMs: 2000, breaksMs: 0, isOver },
+        { brokerId: 1, stalledMs: 2000, burdenMs: 0, isOver: true },
+        { brokerId: 3, stalledMs: 2000, burdenMs: 0, isOver },
       ],
     }),
   ],
@@ -197,9 +193,7 @@ test.each([
 ])('demotions: an earlier stall of $stalledMs ms against a slow link now gives $blamed', ({ stalledMs, blamed }) => {
   const watched = new Watched();
   watched.run(100);
-  watched.run(100, { 2: { peers: [{ brokerId: 3, stalledMs, breaksMs: 0, isOver: false }] } });
-  watched.run(10_000);
-  expect(watched.run(1000, { 1: lost(2), 3: { slowIds: [1] } })).toEqual([blamed]);
+  expect(watched.run(1000, { 1: lost(2), 2: burdened(3, stalledMs), 3: burdened(1, 600) })).toEqual([blamed]);
 });
 
 test('demotions: the other end of a bad link takes the blame when a second witness loses it', () => {
@@ -244,11 +238,29 @@ test('demotions: a demoted broker that was itself down waits for its delay', () 
 });
 
 test.for([
-  { pauseMs: 10_000, change: '-1 2000' },
-  { pauseMs: 60_000, change: '-2 2000' },
-])('demotions: of a bad link, the end whose other link stalled $pauseMs ms ago: $change', ({ pauseMs, change }) => {
+  { burdenMs: 150, change: '-1 2000' },
+  { burdenMs: 0, change: '-2 2000' },
+])(
+  'demotions: of a bad link, the end whose other link has a burden of $burdenMs ms: $change',
+  ({ burdenMs, change }) => {
+    expect(new Watched().run(120_000, { 2: lost(1), 3: burdened(1, burdenMs) })).toEqual([change]);
+  },
+);
+
+test('demotions: the demoted end of a bad link keeps the blame during a hiccup of the other end', () => {
   const watched = new Watched();
-  watched.run(100, { 3: { peers: [{ brokerId: 1, stalledMs: 500, breaksMs: 0, isOver: false }] } });
-  watched.run(pauseMs);
-  expect(watched.run(120_000, { 2: lost(1) })).toEqual([change]);
+  watched.run(1000, { 2: lost(1) });
+  expect(watched.run(5000, { 2: lost(1), 3: burdened(1, 1000) })).toEqual([]);
+});
+
+test('demotions: a burden alone makes no suspect', () => {
+  const watched = new Watched();
+  watched.run(100, { 1: { ...burdened(2, 1000), diskBurdenMs: 1000 } });
+  expect([watched.demotions.suspectIds, watched.demotions.hasSlowDisk]).toEqual([[], false]);
+});
+
+test('demotions: a demoted broker with short stalls makes room for one that hangs', () => {
+  const watched = new Watched();
+  watched.run(100, { 2: HANGS });
+  expect(watched.run(100, { 2: { diskMs: 500 }, 3: { diskMs: 3000 } })).toEqual(['+2', '-3 2000']);
 });

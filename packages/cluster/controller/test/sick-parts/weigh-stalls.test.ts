@@ -9,7 +9,7 @@ type Report =
   | 'late'
   | {
       readonly disk?: number;
-      readonly latency?: number;
+      readonly burden?: number;
       readonly metadata?: number;
       readonly patience?: number;
       readonly slow?: number[];
@@ -20,22 +20,28 @@ type Report =
 function sickOf(reports: readonly Report[], domainOf = (brokerId: number) => brokerId): string {
   const witnesses = reports.map((report, index) => {
     if (report === 'late') return { brokerId: index + 1, stalls: undefined, isDemoted: false };
-    const peers = Object.entries(report.pings ?? {}).map(([id, stalledMs]) => ({
-      brokerId: Number(id),
-      stalledMs,
-      breaksMs: 0,
-      isOver: false,
-    }));
+    const peers = [
+      ...(report.slow ?? []).map((brokerId) => ({ brokerId, stalledMs: 0, burdenMs: 300, isOver: true })),
+      ...Object.entries(report.pings ?? {}).map(([id, ms]) => ({
+        brokerId: Number(id),
+        stalledMs: ms,
+        burdenMs: ms,
+        isOver: false,
+      })),
+    ];
     const stalls = Stalls.create({
       diskMs: report.disk ?? 0,
-      diskLatencyMs: report.latency ?? 0,
+      diskBurdenMs: report.burden ?? report.disk ?? 0,
       metadataMs: report.metadata ?? 0,
+      metadataBurdenMs: report.metadata ?? 0,
       peers,
-      slowIds: report.slow ?? [],
     });
     return { brokerId: index + 1, stalls, isDemoted: false, patienceMs: report.patience ?? 0 };
   });
-  return [...weighStalls(witnesses, LONG, domainOf).sick].map(([id, { part }]) => `${id} ${part}`).join(', ');
+  return [...weighStalls(witnesses, LONG, domainOf).sick]
+    .map(([id, { part }]) => `${id} ${part}`)
+    .sort()
+    .join(', ');
 }
 
 test.each<[string, Report[], string]>([
@@ -44,10 +50,10 @@ test.each<[string, Report[], string]>([
   ['a shorter stall is not enough', [{}, { disk: LONG - 100 }, {}], ''],
   ['so is a broker that gets no metadata', [{ metadata: LONG }, {}, {}], '1 metadata'],
   ['nobody is sick if most disks are slow', [{ disk: SHORT }, { disk: LONG }, {}], ''],
-  ['a busy disk is not sick beside an idle one as slow', [{ latency: 200 }, { disk: LONG, latency: 400 }, {}], ''],
-  ['it is if it takes far longer', [{ latency: 200 }, { disk: LONG, latency: 800 }, { latency: 200 }], '2 disk'],
-  ['three times as long is enough', [{ latency: 250 }, { disk: LONG, latency: 750 }, {}], '2 disk'],
-  ['it is if most are fast', [{ latency: 400 }, { disk: LONG, latency: 400 }, {}, {}, {}], '2 disk'],
+  ['a busy disk is not sick beside an idle one as slow', [{ burden: 200 }, { disk: LONG, burden: 400 }, {}], ''],
+  ['it is if it takes far longer', [{ burden: 200 }, { disk: LONG, burden: 800 }, { burden: 200 }], '2 disk'],
+  ['three times as long is enough', [{ burden: 250 }, { disk: LONG, burden: 750 }, {}], '2 disk'],
+  ['it is if most are fast', [{ burden: 400 }, { disk: LONG, burden: 400 }, {}, {}, {}], '2 disk'],
   ['a broker that two others cannot reach is sick', [{ pings: { 2: LONG } }, {}, { pings: { 2: LONG } }], '2 contact'],
   ['a broker that blames all others is the sick one', [{}, { pings: { 1: LONG, 3: LONG } }, {}], '2 contact'],
   ['one end of a single bad link gives way', [{ pings: { 2: LONG } }, { pings: { 1: LONG } }, {}], '1 link'],
@@ -56,11 +62,11 @@ test.each<[string, Report[], string]>([
   ['a third broker that is far from both changes nothing', [{}, { pings: { 1: LONG } }, { slow: [1, 2] }], '2 link'],
   ['two brokers alone cannot tell a bad link from a bad peer', [{}, { pings: { 1: LONG } }], ''],
   [
-    'a link is not blamed if a second witness doubts its other end',
+    'the other end of a link gives way if a second witness doubts it',
     [{ pings: { 2: LONG } }, {}, { pings: { 2: SHORT } }],
-    '',
+    '2 link',
   ],
-  ['a disk that hangs is found among busy ones', [{ disk: SHORT }, { disk: 2 * LONG }, { disk: LONG }], '2 disk'],
+  ['a disk that hangs is found among busy ones', [{ disk: SHORT }, { disk: 3 * LONG }, { disk: LONG }], '2 disk'],
   ['it is not found among others that exceed the limit', [{}, { disk: 2 * LONG }, { disk: LONG + 100 }], ''],
   ['the active controller is a witness', [{ pings: { 2: LONG } }, 'late', {}], '2 contact'],
   ['it is not enough alone', [{}, 'late', {}], ''],
@@ -85,6 +91,13 @@ test.each<[string, Report[], string]>([
   ],
   ['two of five can be sick', [{ disk: LONG }, { pings: { 3: LONG, 4: LONG } }, {}, {}, {}], '1 disk, 2 contact'],
   ['three of five cannot', [{ disk: LONG }, { disk: LONG }, { disk: LONG }, {}, {}], ''],
+  ['a short stall of another part hides no disk', [{ metadata: SHORT }, { disk: LONG }, {}], '2 disk'],
+  ['a broker of 0.3.0 is found without a burden', [{}, { disk: LONG, burden: 0 }, { burden: 600 }], '2 disk'],
+  [
+    'a link that hangs does not put its healthy end before a broker with several bad links',
+    [{ pings: { 2: 5 * LONG, 3: LONG } }, { pings: { 4: LONG, 5: LONG } }, { pings: { 4: LONG, 5: LONG } }, {}, {}],
+    '2 contact, 3 contact',
+  ],
   ['one of two can', [{ disk: LONG }, {}], '1 disk'],
   ['the only broker cannot', [{ disk: LONG }], ''],
 ])('weighing stalls: %s', (_, reports, sick) => {

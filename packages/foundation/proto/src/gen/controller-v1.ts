@@ -421,26 +421,28 @@ export const TopicSizes: MessageCodec<TopicSizes> = messageCodec<TopicSizes>({
   },
 });
 
-/** What has kept a broker waiting recently. Each time is the sum of the long waits (docs/design/sick-parts.md). */
+/**
+ * What has kept a broker waiting recently. A time is the sum of the long waits, and a burden weighs all waits over a
+ * longer window (docs/design/sick-parts.md).
+ */
 export interface Stalls {
   /** Of the data directory that has stalled most. */
   readonly diskMs: number;
   readonly diskPath: string;
   readonly metadataMs: number;
-  /** Brokers that have left pings unanswered. */
+  /** Brokers that have kept pings waiting, or whose replication streams have broken. */
   readonly peers: readonly PeerStall[];
   /** Followers for which this leader waits or has just waited. */
   readonly awaitedIds: readonly number[];
   /** Whether the last long wait for that directory, or for metadata, ended at least half of the limit ago. */
   readonly isDiskStallOver: boolean;
   readonly isMetadataStallOver: boolean;
-  /** How long a flush lately takes on the slowest data directory, or its current wait if that is longer. 0 if it is short. */
-  readonly diskLatencyMs: number;
-  /** Brokers that have lately answered a ping slowly, also if that was no long wait. */
-  readonly slowIds: readonly number[];
+  /** The highest of all data directories. Brokers of 0.3.0 send the mean time of a flush, or a longer current wait. */
+  readonly diskBurdenMs: number;
+  readonly metadataBurdenMs: number;
 }
 export const Stalls: MessageCodec<Stalls> = messageCodec<Stalls>({
-  empty: () => ({ diskMs: 0, diskPath: '', metadataMs: 0, peers: [], awaitedIds: [], isDiskStallOver: false, isMetadataStallOver: false, diskLatencyMs: 0, slowIds: [] }),
+  empty: () => ({ diskMs: 0, diskPath: '', metadataMs: 0, peers: [], awaitedIds: [], isDiskStallOver: false, isMetadataStallOver: false, diskBurdenMs: 0, metadataBurdenMs: 0 }),
   write(w, m) {
     if (m.diskMs !== 0) w.uint32(8).uint32(m.diskMs);
     if (m.diskPath !== '') w.uint32(18).string(m.diskPath);
@@ -453,12 +455,8 @@ export const Stalls: MessageCodec<Stalls> = messageCodec<Stalls>({
     }
     if (m.isDiskStallOver !== false) w.uint32(48).bool(m.isDiskStallOver);
     if (m.isMetadataStallOver !== false) w.uint32(56).bool(m.isMetadataStallOver);
-    if (m.diskLatencyMs !== 0) w.uint32(64).uint32(m.diskLatencyMs);
-    if (m.slowIds.length > 0) {
-      w.uint32(74).fork();
-      for (const item of m.slowIds) w.int32(item);
-      w.ldelim();
-    }
+    if (m.diskBurdenMs !== 0) w.uint32(64).uint32(m.diskBurdenMs);
+    if (m.metadataBurdenMs !== 0) w.uint32(80).uint32(m.metadataBurdenMs);
   },
   read(r, end) {
     let diskMs: number = 0;
@@ -468,8 +466,8 @@ export const Stalls: MessageCodec<Stalls> = messageCodec<Stalls>({
     const awaitedIds: number[] = [];
     let isDiskStallOver: boolean = false;
     let isMetadataStallOver: boolean = false;
-    let diskLatencyMs: number = 0;
-    const slowIds: number[] = [];
+    let diskBurdenMs: number = 0;
+    let metadataBurdenMs: number = 0;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -498,19 +496,16 @@ export const Stalls: MessageCodec<Stalls> = messageCodec<Stalls>({
           isMetadataStallOver = r.bool();
           break;
         case 64:
-          diskLatencyMs = r.uint32();
+          diskBurdenMs = r.uint32();
           break;
-        case 72:
-          slowIds.push(r.int32());
-          break;
-        case 74:
-          for (const until = lengthDelimitedEnd(r); r.pos < until; ) slowIds.push(r.int32());
+        case 80:
+          metadataBurdenMs = r.uint32();
           break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { diskMs, diskPath, metadataMs, peers, awaitedIds, isDiskStallOver, isMetadataStallOver, diskLatencyMs, slowIds };
+    return { diskMs, diskPath, metadataMs, peers, awaitedIds, isDiskStallOver, isMetadataStallOver, diskBurdenMs, metadataBurdenMs };
   },
 });
 
@@ -519,22 +514,21 @@ export interface PeerStall {
   readonly stalledMs: number;
   /** Whether the last long wait ended at least half of the limit ago. */
   readonly isOver: boolean;
-  /** The recent breaks of its replication stream, each counted as a short wait. Not part of stalled_ms. */
-  readonly breaksMs: number;
+  readonly burdenMs: number;
 }
 export const PeerStall: MessageCodec<PeerStall> = messageCodec<PeerStall>({
-  empty: () => ({ brokerId: 0, stalledMs: 0, isOver: false, breaksMs: 0 }),
+  empty: () => ({ brokerId: 0, stalledMs: 0, isOver: false, burdenMs: 0 }),
   write(w, m) {
     if (m.brokerId !== 0) w.uint32(8).int32(m.brokerId);
     if (m.stalledMs !== 0) w.uint32(16).uint32(m.stalledMs);
     if (m.isOver !== false) w.uint32(24).bool(m.isOver);
-    if (m.breaksMs !== 0) w.uint32(32).uint32(m.breaksMs);
+    if (m.burdenMs !== 0) w.uint32(40).uint32(m.burdenMs);
   },
   read(r, end) {
     let brokerId: number = 0;
     let stalledMs: number = 0;
     let isOver: boolean = false;
-    let breaksMs: number = 0;
+    let burdenMs: number = 0;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -547,14 +541,14 @@ export const PeerStall: MessageCodec<PeerStall> = messageCodec<PeerStall>({
         case 24:
           isOver = r.bool();
           break;
-        case 32:
-          breaksMs = r.uint32();
+        case 40:
+          burdenMs = r.uint32();
           break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { brokerId, stalledMs, isOver, breaksMs };
+    return { brokerId, stalledMs, isOver, burdenMs };
   },
 });
 

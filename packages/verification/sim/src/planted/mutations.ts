@@ -956,7 +956,7 @@ export const MUTATIONS: Readonly<Record<string, readonly Mutation[]>> = {
   'bad-link-is-ignored': [
     {
       file: 'cluster/controller/src/sick-parts/weigh-stalls.ts',
-      find: ' ?? linkSickness(witness)',
+      find: ' ?? scale.linkSickness(witness)',
       replace: '',
     },
   ],
@@ -977,8 +977,8 @@ export const MUTATIONS: Readonly<Record<string, readonly Mutation[]>> = {
   'most-are-demoted': [
     {
       file: 'cluster/controller/src/sick-parts/weigh-stalls.ts',
-      find: 'countCopies(troubled, domainOf) <= domainsMax',
-      replace: 'true',
+      find: 'countCopies(ids, domainOf) > demotedDomainsMax(witnesses, domainOf)',
+      replace: 'false',
     },
   ],
   'leader-drops-all-followers': [
@@ -1061,8 +1061,8 @@ export const MUTATIONS: Readonly<Record<string, readonly Mutation[]>> = {
   'sick-broker-is-reinstated': [
     {
       file: 'cluster/controller/src/sick-parts/weigh-stalls.ts',
-      find: 'unwell.add(brokerId); if (isTroubled) blame(',
-      replace: 'void 0; if (isTroubled) blame(',
+      find: 'unwell.add(witness.brokerId);',
+      replace: '',
     },
   ],
   'controller-stays-without-brokers': [

@@ -67,7 +67,7 @@ test('timeline: a silent broker is demoted for its pings before it is fenced, an
   await world.run(6_000);
   world.broker(2).process.resume();
   await world.whole();
-  const evidence = 'pings between it and brokers 1, 3 went unanswered for 1.5 s; its heartbeats were late too';
+  const evidence = 'pings or replication between it and brokers 1, 3 stalled for 1.5 s; its heartbeats were late too';
   const kinds = ['broker-demoted', 'broker-reinstated', 'broker-fenced', 'leader-elected'] as const;
   expect((await world.story({ nodeId: 2, kinds })).slice(0, 4)).toEqual([
     `broker 2 was demoted <- ${evidence}`,
