@@ -122,6 +122,7 @@ const CASES: Readonly<Record<string, Case>> = {
   MoldauBrokerDemoted: found('broker-demoted'),
   MoldauDiskStalled: found('disk-stalled'),
   MoldauControllerSick: found('voter-stalled'),
+  MoldauMemoryFull: found('memory-full'),
   MoldauClockWrong: found('clock-wrong'),
   MoldauQuorumRefused: found('no-active-controller'),
   MoldauStrayReplicas: found('stray-replicas'),

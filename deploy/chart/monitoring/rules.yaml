@@ -157,6 +157,14 @@ groups:
         annotations:
           summary: "Controller {{ $labels.name }} does not answer, or its disk stalls."
           description: "`moldau why` tells why, and what to do."
+      - alert: MoldauMemoryFull
+        expr: max by (namespace, job, subject, name) (max_over_time(moldau_problem{kind="memory-full"}[3m]))
+        for: 5m
+        labels:
+          severity: critical
+        annotations:
+          summary: "Broker {{ $labels.name }} has little or no room for more offsets, groups or transactions."
+          description: "`moldau why {{ $labels.subject }} {{ $labels.name }}` tells why, and what to do."
       - alert: MoldauClockWrong
         expr: max by (namespace, job, subject, name) (max_over_time(moldau_problem{kind="clock-wrong"}[3m]))
         for: 5m

@@ -37,6 +37,7 @@ import { Activation } from './lifecycle/activation.ts';
 import { applyMetadata } from './lifecycle/apply-metadata.ts';
 import type { BrokerParts, OpenedBroker } from './lifecycle/broker-parts.ts';
 import { DirectoryUpkeep } from './lifecycle/directory-upkeep.ts';
+import { fullBudgetProblems } from './lifecycle/full-budgets.ts';
 import { fullStoreProblems } from './lifecycle/full-store.ts';
 import { Listeners } from './lifecycle/listeners.ts';
 import { outOfTouchProblems, unservedProblems } from './lifecycle/out-of-touch.ts';
@@ -557,6 +558,7 @@ function wireMonitoring(
     storageCoordinator: storageCoordination.coordinator,
     tiering,
     strays: parts.strays,
+    budgets: { problems: () => fullBudgetProblems(view.nodeId, parts.coordinators.budgets) },
     disks,
     witness: parts.witness,
   };

@@ -7,12 +7,11 @@ import {
   type UnaryMethod,
   unaryHandler,
 } from '@moldau/base';
-import { type ClusterImage, checkMirrorGuard, historyOf, topicByName } from '@moldau/metadata';
+import { type ClusterImage, checkMirrorGuard, historyOf } from '@moldau/metadata';
 import type { MirrorGuard } from '@moldau/proto';
 import { ControllerService, type DescribeQuorumResponse, type QuorumReplica, RecoveryService } from '@moldau/proto';
 import { type Replica, replicaName } from '@moldau/raft';
 import { createWhenStarted } from './brokers/create-when-started.ts';
-import { emptyTopicIds } from './brokers/empty-topics.ts';
 import { createAcls, deleteAcls } from './managers/acls.ts';
 import { registerBroker, unregisterBroker } from './managers/brokers.ts';
 import { beginAdoption, finishAdoption } from './managers/bucket-recoveries.ts';
@@ -37,7 +36,6 @@ import { alterScramCredentials } from './managers/scram-credentials.ts';
 import { removeTail } from './managers/tail-removals.ts';
 import { alterTeams } from './managers/teams.ts';
 import { confirmKeeper, resetStore } from './managers/tiers.ts';
-import { growsOnlyIfEmpty } from './managers/topic-growth.ts';
 import { createPartitions, deleteTopics } from './managers/topics.ts';
 import { importUsers } from './managers/user-imports.ts';
 import { withConvertedPoint } from './old-formats/index.ts';
@@ -96,16 +94,9 @@ export function controllerHandlers(
     ),
     decided(service.deleteTopics, deleteTopics),
     decided(service.deleteKeptTopics, deleteTopics),
-    unaryHandler(service.createPartitions, async (request, { deadlineMs }) => {
-      controller.requireActive();
-      const { committed } = controller;
-      const topics = request.topics.flatMap(({ name }) => topicByName(committed, name) ?? []);
-      const doubtful = topics.filter(({ name }) => growsOnlyIfEmpty(committed, name));
-      const emptyIds = await emptyTopicIds(ports, controller, doubtful, deadlineMs);
-      return await controller.submit((image, context) =>
-        withinPartitionMemory(image, guarded(createPartitions)(image, request, { ...context, emptyIds }), context),
-      );
-    }),
+    decided(service.createPartitions, (image, request, context) =>
+      withinPartitionMemory(image, guarded(createPartitions)(image, request, context), context),
+    ),
     decided(
       service.alterConfigs,
       (image, request, context) => {

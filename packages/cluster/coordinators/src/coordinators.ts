@@ -6,6 +6,7 @@ import { GROUP_SETTINGS_DEFAULT, type GroupSettings } from './groups/group-setti
 import { OFFSETS_TOPIC } from './groups/offsets-topic.ts';
 import type { MetadataAccess, Replica } from './runtime/broker-access.ts';
 import { BrokerChannels } from './runtime/broker-channels.ts';
+import type { Budget } from './runtime/budget.ts';
 import type { CoordinatorOutage } from './runtime/coordinator-outage.ts';
 import { InternalTopic } from './runtime/internal-topic.ts';
 import type { AnyShard } from './runtime/shard.ts';
@@ -155,6 +156,10 @@ export class Coordinators {
     this.transactions.sweep(lostMs);
     this.shareStates.shards.sweep(lostMs);
     for (const shards of this.#added) shards.sweep(lostMs);
+  }
+
+  get budgets(): readonly Budget[] {
+    return [...Object.values(this.groups.budgets), this.transactions.budget, this.shareStates.budget];
   }
 
   /** Returns the partitions whose coordinator on this broker is out of service. */

@@ -33,6 +33,7 @@ export { OFFSETS_TOPIC } from './groups/offsets-topic.ts';
 export { decodeGroupRecord, encodeGroupRecord, type GroupRecord } from './groups/records.ts';
 export type { StorageMetadata } from './runtime/broker-access.ts';
 export { BrokerChannels, identifyHandler } from './runtime/broker-channels.ts';
+export type { Budget } from './runtime/budget.ts';
 export type { CoordinatorFault, KeyAndValue, RecordFormat, TransactionProducer } from './runtime/coordinator-log.ts';
 export { type CoordinatorOutage, outageProblem } from './runtime/coordinator-outage.ts';
 export { Hold } from './runtime/hold.ts';

@@ -37,6 +37,8 @@ export interface BrokerView {
   readonly ownProblems: () => ClusterProblem[];
   /** The storage coordinator. It has problems only on the broker where it is active. */
   readonly storageCoordinator: { problems(): readonly ClusterProblem[] };
+  /** The shares of the heap that the coordinators have. */
+  readonly budgets: { problems(): readonly ClusterProblem[] };
   /** The replicas that the broker has set aside. */
   readonly strays: { problems(): readonly ClusterProblem[] };
   /** The uploads of the partitions that this broker leads. */

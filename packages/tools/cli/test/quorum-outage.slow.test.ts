@@ -27,3 +27,13 @@ test('health: shows the outage when a given timeout has passed', async () => {
   expect(performance.now() - startMs).toBeGreaterThan(3_000);
   expect([code, out]).toEqual([3, expect.stringMatching(/^controllers +no controller is active.* NO$/m)]);
 });
+
+test('broker list: shows no states that a broker has only stored', async () => {
+  const cluster = new ScriptedCluster();
+  cluster.isUnconfirmed = true;
+  expect(await cluster.run(['broker', 'list'])).toMatchObject({
+    code: 5,
+    out: '',
+    err: expect.stringContaining('why'),
+  });
+});

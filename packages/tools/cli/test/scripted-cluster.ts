@@ -60,6 +60,7 @@ export class ScriptedCluster {
   reachable = true;
   /** The path of a method whose calls reach no broker. */
   unreachablePath: string | undefined;
+  isUnconfirmed = false;
   /** Problem of the second data directory of broker 1; empty: none. */
   directoryProblem = '';
   /** For how long that directory has not answered. It then holds all replicas of `orders`. */
@@ -224,7 +225,16 @@ export class ScriptedCluster {
       const zones = { minInsyncZones, leaderZones: this.leaderZones };
       return { errorCode: 0, message: '', name, topicId: `id-${name}`, partitions: infos, ...zones };
     });
-    return { metadataOffset: 1, clusterId: 'cluster-id', controllerId: 11, restoreId: '', brokers, topics };
+    const { isUnconfirmed } = this;
+    return {
+      metadataOffset: 1,
+      clusterId: 'cluster-id',
+      controllerId: 11,
+      restoreId: '',
+      isUnconfirmed,
+      brokers,
+      topics,
+    };
   }
 
   #offset({ topicId, partition, timestamp }: ListOffsetsRequest['items'][number]): unknown {

@@ -44,6 +44,7 @@ export function metadataHandlers(services: Services): RpcHandler[] {
       return MetadataResponse.create({
         metadataOffset: image.offset,
         clusterId: image.clusterId,
+        isUnconfirmed: !requests.isCurrent(),
         restoreId: image.restoreId,
         // A worker of 0.3.0 would otherwise make the jobs of schedules itself.
         makesTicks: true,

@@ -44,7 +44,7 @@ const ANSWERED_AT_START: ReadonlySet<string> = new Set([
   ...NEVER_HELD, 'ListOffsets', 'OffsetForLeaderEpoch', ...Object.values(COORDINATED).flat(),
   // Operators find out with these why a broker does not start. They tell its own state, or the controllers answer them.
   'DescribeProblems', 'DescribeEvents', 'DescribeConfigs', 'DescribeLogDirs', 'ReplaceLogDir', 'DescribeQuorum',
-  'DescribeFeatures', 'MayStop', 'AddVoter', 'RemoveVoter',
+  'DescribeStrays', 'DescribeFeatures', 'MayStop', 'AddVoter', 'RemoveVoter',
 ]);
 
 /** `absent`: what a request needs may be on its way, or may not exist. `preparing`: it is on its way. */

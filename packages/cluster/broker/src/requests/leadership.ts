@@ -25,7 +25,7 @@ export type LedPartition = Partition & { readonly leader: PartitionLeader };
 const OWN_DISK_WAIT_MS = 5000;
 
 const NO_METADATA_MESSAGE =
-  'this broker has not heard from the controllers since it started; try again, or use another broker';
+  'this broker has not heard from the controllers since it started; try again, use another broker, or run moldau why';
 
 /**
  * Refuses a request while the broker has only the metadata that it has stored. The code says that nothing was done. A

@@ -184,5 +184,5 @@ test('stale metadata: a broker with a new disk does not describe a cluster witho
   world.controller.feedRejection = undefined;
   await world.run(5000);
   expect(await world.kafka(2).ask(metadata, 12, { topics: [] })).toMatchObject({ clusterId: CLUSTER_ID });
-  expect(await overGrpc()).toMatchObject({ clusterId: CLUSTER_ID });
+  expect(await overGrpc()).toMatchObject({ clusterId: CLUSTER_ID, isUnconfirmed: false });
 });

@@ -4,14 +4,13 @@ import { type ClusterImage, topicConfig, topicConfigValue } from '@moldau/metada
 const ACCEPTS_LOSS = 'unclean.partition.growth.enable';
 
 /**
- * Refuses more partitions for a topic that needs each key to stay in its partition. The copy of a mirror follows its
- * source.
+ * Refuses more partitions for a topic that needs each key to stay in its partition. That holds also while it is empty,
+ * because running producers go on with the old number. The copy of a mirror follows its source.
  *
- * @param isEmpty whether its leaders have just told that it has no records
  * @throws RequestError
  */
-export function checkKeysMayMove(image: ClusterImage, topic: string, isEmpty: boolean): void {
-  const { queueGroups, keyIndex, mirrorState } = topicConfig(image, topic);
+export function checkKeysMayMove(image: ClusterImage, topic: string): void {
+  const { queueGroups, isCompacted, keyIndex, mirrorState } = topicConfig(image, topic);
   if (mirrorState === 'mirroring') return;
   if (queueGroups.length > 0) {
     const message = `Topic ${topic} has declared queues. With more partitions, the keys and ids of their jobs would move. Declare a new queue; or let all jobs finish, and run moldau queue delete first.`;
@@ -21,14 +20,8 @@ export function checkKeysMayMove(image: ClusterImage, topic: string, isEmpty: bo
     const message = `Topic ${topic} has key.index=${keyIndex}. With more partitions its keys would move, and reads would miss their records. Copy its records to a new topic.`;
     throw new RequestError('INVALID_PARTITIONS', message);
   }
-  if (growsOnlyIfEmpty(image, topic) && !isEmpty) {
-    const message = `Topic ${topic} is compacted, and is not known to be empty. With more partitions its keys would move, and their old values could never be replaced or deleted. Copy its records to a new topic. If its producers choose the partitions, or you accept that, set ${ACCEPTS_LOSS}=true on it.`;
+  if (isCompacted && topicConfigValue(image, topic, ACCEPTS_LOSS) !== 'true') {
+    const message = `Topic ${topic} is compacted. With more partitions its keys would move, and their old values could never be replaced or deleted. Copy its records to a new topic. If its producers choose the partitions, or you accept that, set ${ACCEPTS_LOSS}=true on it.`;
     throw new RequestError('INVALID_PARTITIONS', message);
   }
-}
-
-/** Whether more partitions would leave the values of moved keys behind, and nobody has accepted that. */
-export function growsOnlyIfEmpty(image: ClusterImage, topic: string): boolean {
-  const { isCompacted, mirrorState } = topicConfig(image, topic);
-  return isCompacted && mirrorState !== 'mirroring' && topicConfigValue(image, topic, ACCEPTS_LOSS) !== 'true';
 }

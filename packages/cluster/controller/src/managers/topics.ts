@@ -7,7 +7,6 @@ import {
   type Random,
   RequestError,
   randomUuid,
-  type TopicId,
   topicNameProblem,
 } from '@moldau/base';
 import {
@@ -509,15 +508,10 @@ export function deleteTopics(
   };
 }
 
-interface GrowthContext extends DecisionContext {
-  /** The topics whose leaders have just told that they have no records. */
-  readonly emptyIds?: ReadonlySet<TopicId>;
-}
-
 export function createPartitions(
   image: ClusterImage,
   request: CreatePartitionsRequest,
-  context: GrowthContext,
+  context: DecisionContext,
 ): Decision<CreatePartitionsResponse> {
   const records: MetadataRecord[] = [];
   const budget = new PartitionBudget(image, context);
@@ -529,7 +523,7 @@ export function createPartitions(
     const topic = topicByName(image, grow.name);
     if (topic === undefined)
       return rejection('UNKNOWN_TOPIC_OR_PARTITION', `There is no topic "${grow.name}". Check the name.`);
-    const planned = attempt(() => planGrowth(image, topic, grow, budget, context));
+    const planned = attempt(() => planGrowth(image, topic, grow, budget, context.random));
     if (planned instanceof RequestError) return rejection(planned.code, planned.message);
     records.push(...planned);
     return OK;
@@ -546,7 +540,7 @@ function planGrowth(
   topic: TopicImage,
   grow: GrowTopic,
   budget: PartitionBudget,
-  { random, emptyIds }: GrowthContext,
+  random: Random,
 ): MetadataRecord[] {
   if (isInternalTopic(topic.name)) {
     throw new RequestError(
@@ -561,7 +555,7 @@ function planGrowth(
       `Topic ${topic.name} has ${today} partitions, and they never become fewer. Give a total above ${today}.`,
     );
   }
-  checkKeysMayMove(image, topic.name, emptyIds?.has(topic.topicId) === true);
+  checkKeysMayMove(image, topic.name);
   const partitionCount = grow.partitions - today;
   budget.check(partitionCount);
   // Replicas where they will be: a reassignment in progress counts as done.

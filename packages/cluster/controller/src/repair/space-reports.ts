@@ -17,12 +17,7 @@ export class SpaceReports {
   /** The heap limit of each broker that tells it. */
   readonly heapBytes: Map<NodeId, number> = new Map();
   readonly #clock: Clock;
-  readonly #reports = new Map<
-    NodeId,
-    { readonly report: SpaceReport; readonly heardMs: number; readonly renewMs: number }
-  >();
-  /** The brokers that owe a report now, whatever the repair wants. */
-  readonly #demandedIds = new Set<NodeId>();
+  readonly #reports = new Map<NodeId, { readonly report: SpaceReport; readonly renewMs: number }>();
 
   constructor(clock: Clock) {
     this.#clock = clock;
@@ -34,27 +29,13 @@ export class SpaceReports {
     this.usedPercents.set(brokerId, diskUsedPercent);
     if (report === undefined) return;
     const count = report.directories.flatMap(({ topics }) => topics).reduce((sum, each) => sum + each.bytes.length, 0);
-    const heardMs = this.#clock.nowMs();
-    this.#demandedIds.delete(brokerId);
-    this.#reports.set(brokerId, { report, heardMs, renewMs: heardMs + RENEW_MS + count * RENEW_MS_PER_REPLICA });
+    this.#reports.set(brokerId, { report, renewMs: this.#clock.nowMs() + RENEW_MS + count * RENEW_MS_PER_REPLICA });
   }
 
   /** Whether the next heartbeat of the broker should carry a report. */
   asks(brokerId: NodeId): boolean {
-    if (this.#demandedIds.has(brokerId)) return true;
     const known = this.#reports.get(brokerId);
     return this.isWanted && (known === undefined || known.renewMs <= this.#clock.nowMs());
-  }
-
-  /** Requests a new report with the next heartbeat of the broker. */
-  demand(brokerId: NodeId): void {
-    this.#demandedIds.add(brokerId);
-  }
-
-  /** Returns the last report of the broker, if it has arrived after this time of the monotonic clock. */
-  heardAfter(brokerId: NodeId, sinceMs: number): SpaceReport | undefined {
-    const known = this.#reports.get(brokerId);
-    return known !== undefined && known.heardMs > sinceMs ? known.report : undefined;
   }
 
   /** Returns the reports that still count, and drops the others. */

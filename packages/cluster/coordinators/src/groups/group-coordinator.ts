@@ -152,6 +152,7 @@ export interface GroupCoordinatorOptions extends OtherCoordinators, Pick<GroupCo
  */
 export class GroupCoordinator {
   readonly shards: Shards<GroupShard>;
+  readonly budgets: GroupContext['budgets'];
   readonly closedTopics: ClosedTopics;
   readonly stuckRecords: StuckRecords = new StuckRecords();
   readonly #random: Random;
@@ -173,10 +174,11 @@ export class GroupCoordinator {
     this.#patterns = new TopicPatterns(() => topic.image, hasAuthorizer);
     const budget = (kind: keyof GroupShard['bytes']): Budget =>
       new Budget(ports, { kind, heapBytes, usedBytes: () => this.shards.sum(({ bytes }) => bytes[kind]) });
+    this.budgets = { offsets: budget('offsets'), groups: budget('groups') };
     this.#context = {
       ...ports,
       settings,
-      budgets: { offsets: budget('offsets'), groups: budget('groups') },
+      budgets: this.budgets,
       timesOf: (type, groupId) => memberTimes(topic.image, settings, { type, groupId }),
       counters: this.#counters,
       events,

@@ -24,6 +24,16 @@ const HEAP_SHARES: Readonly<Record<StateKind, number>> = {
   'share states': 1 / 8,
 };
 const WARNING_INTERVAL_MS = 60_000;
+/** A budget is short above this share, at which the idle entries have gone, and for a while after a refusal. */
+const SHORT_SHARE = 0.95;
+const REFUSAL_REPORTED_MS = 300_000;
+
+export interface Shortage {
+  readonly kind: StateKind;
+  readonly bytes: number;
+  readonly bytesMax: number;
+  readonly hasRefused: boolean;
+}
 
 interface BudgetOptions {
   readonly kind: StateKind;
@@ -47,6 +57,12 @@ export class Budget {
   /** The size above which idle entries go. */
   get idleBytesMax(): number {
     return Math.floor(this.#bytesMax * BUDGET_SHARE);
+  }
+
+  get shortage(): Shortage | undefined {
+    const [{ kind }, bytes, bytesMax] = [this.#options, this.#options.usedBytes(), this.#bytesMax];
+    const hasRefused = this.#ports.clock.nowMs() - this.#warnedMs < REFUSAL_REPORTED_MS && bytes > this.idleBytesMax;
+    return hasRefused || bytes > bytesMax * SHORT_SHARE ? { kind, bytes, bytesMax, hasRefused } : undefined;
   }
 
   /** Returns how many of the present entries stay if the others are idle: by their number, and by their average size. */

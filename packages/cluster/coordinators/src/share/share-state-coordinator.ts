@@ -46,6 +46,7 @@ export const GROUP_ID_LENGTH_MAX = 4096;
 /** Coordinates the share states whose partition of `__share_group_state` this broker leads. */
 export class ShareStateCoordinator {
   readonly shards: Shards<ShareStateShard>;
+  readonly budget: Budget;
   readonly closedTopics: ClosedTopics;
 
   constructor(
@@ -55,11 +56,11 @@ export class ShareStateCoordinator {
   ) {
     this.closedTopics = new ClosedTopics(ports.clock);
     const usedBytes = (): number => this.shards.sum(({ bytes }) => bytes);
-    const budget = new Budget(ports, { kind: 'share states', heapBytes, usedBytes });
+    this.budget = new Budget(ports, { kind: 'share states', heapBytes, usedBytes });
     const context: ShareStateContext = {
       ...ports,
       settings,
-      hasRoom: () => this.shards.size < settings.statesMax && budget.admits(),
+      hasRoom: () => this.shards.size < settings.statesMax && this.budget.admits(),
       partitionCount: (topicId) => topicById(topic.image, topicId)?.partitions.length,
       isDeleted: (topicId, leaderEpoch) =>
         topicById(topic.image, topicId) === undefined && Math.max(leaderEpoch, 0) >= lastRecoveryEpoch(topic.image),

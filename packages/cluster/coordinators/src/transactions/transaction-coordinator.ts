@@ -101,6 +101,7 @@ export interface TransactionCoordinatorOptions extends Pick<TransactionContext, 
  */
 export class TransactionCoordinator {
   readonly shards: Shards<TransactionShard>;
+  readonly budget: Budget;
   /** While it is on, no commit is decided. */
   readonly hold: Hold;
   readonly #settings: TransactionSettings;
@@ -116,10 +117,11 @@ export class TransactionCoordinator {
     this.#topic = topic;
     this.#markers = new MarkerSender({ ...ports, image: () => topic.image, channels });
     const usedBytes = (): number => this.shards.sum(({ bytes }) => bytes);
+    this.budget = new Budget(ports, { kind: 'transactional ids', heapBytes, usedBytes });
     const context: TransactionContext = {
       ...ports,
       settings,
-      budget: new Budget(ports, { kind: 'transactional ids', heapBytes, usedBytes }),
+      budget: this.budget,
       counters: this.#counters,
       hold: this.hold,
       markers: this.#markers,

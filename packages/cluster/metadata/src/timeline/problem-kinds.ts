@@ -25,6 +25,7 @@ const ERRORS = [
   'recovery-waiting',
   'offline',
   'coordinator-out-of-service',
+  'memory-full',
   'catalog-unreadable',
   'restore-stopped',
   'disk-stalled',
@@ -127,6 +128,7 @@ const NEXT_STEPS: { readonly [K in ProblemKind]?: string } = {
   'broker-fenced': 'start the broker; if it runs, check its log and its network',
   'disk-offline': 'repair the disk, or give it up with `moldau broker replace-directory`',
   'clock-wrong': 'set the clock of its machine, and check its time service. The node needs no restart',
+  'memory-full': 'delete unused groups, give the broker a larger heap, or add brokers',
   overloaded: 'raise its CPU limit, free its machine of other work, or lower the load',
 };
 

@@ -35,6 +35,7 @@ export interface WatchedParts {
     | 'witness'
     | 'groups'
     | 'transactions'
+    | 'budgets'
     | 'storageCoordinator'
     | 'tiering'
     | 'strays'
@@ -135,6 +136,7 @@ export class OwnFindings {
       problems: [
         ...[...this.#disks.values()].flatMap(({ problem }) => problem ?? []),
         ...stalledDiskProblems(broker),
+        ...broker.budgets.problems(),
         ...broker.strays.problems(),
         ...broker.storageCoordinator.problems(),
         ...broker.tiering.problems().toSorted(bySeverity).slice(0, FINDINGS_MAX),

@@ -1382,10 +1382,12 @@ export interface MetadataResponse {
   readonly makesTicks: boolean;
   /** Unix time of the broker in ms, by which jobs expire. Absent below level 19 of `metadata.version`. */
   readonly wallMs: number | undefined;
+  /** The broker has not heard from the controllers since its start, so it lists the brokers that it has stored. */
+  readonly isUnconfirmed: boolean;
 }
 export const MetadataResponse: MessageCodec<MetadataResponse> = messageCodec<MetadataResponse>({
   listsPartitions: true,
-  empty: () => ({ metadataOffset: 0, clusterId: '', controllerId: 0, brokers: [], topics: [], restoreId: '', makesTicks: false, wallMs: undefined }),
+  empty: () => ({ metadataOffset: 0, clusterId: '', controllerId: 0, brokers: [], topics: [], restoreId: '', makesTicks: false, wallMs: undefined, isUnconfirmed: false }),
   write(w, m) {
     if (m.metadataOffset !== 0) int64Write(w.uint32(8), m.metadataOffset);
     if (m.clusterId !== '') w.uint32(18).string(m.clusterId);
@@ -1395,6 +1397,7 @@ export const MetadataResponse: MessageCodec<MetadataResponse> = messageCodec<Met
     if (m.restoreId !== '') w.uint32(50).string(m.restoreId);
     if (m.makesTicks !== false) w.uint32(56).bool(m.makesTicks);
     if (m.wallMs !== undefined) int64Write(w.uint32(64), m.wallMs);
+    if (m.isUnconfirmed !== false) w.uint32(72).bool(m.isUnconfirmed);
   },
   read(r, end) {
     let metadataOffset: number = 0;
@@ -1405,6 +1408,7 @@ export const MetadataResponse: MessageCodec<MetadataResponse> = messageCodec<Met
     let restoreId: string = '';
     let makesTicks: boolean = false;
     let wallMs: number | undefined = undefined;
+    let isUnconfirmed: boolean = false;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -1432,11 +1436,14 @@ export const MetadataResponse: MessageCodec<MetadataResponse> = messageCodec<Met
         case 64:
           wallMs = int64Read(r);
           break;
+        case 72:
+          isUnconfirmed = r.bool();
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { metadataOffset, clusterId, controllerId, brokers, topics, restoreId, makesTicks, wallMs };
+    return { metadataOffset, clusterId, controllerId, brokers, topics, restoreId, makesTicks, wallMs, isUnconfirmed };
   },
 });
 

@@ -341,7 +341,7 @@ export const TOPIC_CONFIGS: readonly ConfigDefinition[] = [
     defaultValue: 'false',
     scopes: ['topic'],
     isListedOnlyIfSet: true,
-    doc: 'Whether a compacted topic with records may get more partitions. The old values of keys that move can then never be replaced or deleted.',
+    doc: 'Whether a compacted topic may get more partitions. The old values of keys that move can then never be replaced or deleted.',
   },
   PREFERRED_ZONES_CONFIG,
   ...DEAD_LETTERS,

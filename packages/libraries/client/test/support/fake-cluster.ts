@@ -361,6 +361,7 @@ export class FakeCluster {
       controllerId: 11,
       restoreId: '',
       makesTicks: false,
+      isUnconfirmed: false,
       wallMs: undefined,
       brokers: ids.map((brokerId) => ({
         brokerId,

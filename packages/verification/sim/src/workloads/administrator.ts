@@ -289,7 +289,7 @@ export class AdministratorWorkload {
     const { topics } = this.#context;
     const names = topics.names();
     const name = names[Math.floor(this.#random.between(0, names.length))];
-    // A compacted topic with records refuses more partitions.
+    // A compacted topic refuses more partitions.
     if (name === undefined || name === COMPACTED_TOPIC) return;
     const partitions = topics.get(name) + 1;
     if (partitions > PARTITIONS_MAX) return;

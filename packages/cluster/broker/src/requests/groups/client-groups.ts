@@ -34,9 +34,8 @@ const REBALANCE_TIMEOUT_MS_MAX = INT32_MAX;
 const MEMBER_ID_LENGTH_MAX = 4096;
 
 type Outcomes = readonly (ErrorCode | undefined)[];
-type Response<Method extends Exclude<keyof GroupCoordinator, 'shards' | 'closedTopics' | 'stuckRecords'>> = ReturnType<
-  GroupCoordinator[Method]
->;
+type Response<Method extends Exclude<keyof GroupCoordinator, 'shards' | 'budgets' | 'closedTopics' | 'stuckRecords'>> =
+  ReturnType<GroupCoordinator[Method]>;
 
 /** The {@link GroupCoordinator} as one client may use it. Both listeners reach groups only through this class. */
 export class ClientGroups {

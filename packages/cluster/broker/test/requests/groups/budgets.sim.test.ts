@@ -1,5 +1,6 @@
 import { errorCodeFromNumber } from '@moldau/base';
 import { alterShareGroupOffsets, consumerGroupHeartbeat, deleteGroups, offsetCommit } from '@moldau/kafka-protocol';
+import { ApiService, DescribeProblemsRequest } from '@moldau/proto';
 import { expect, test } from 'vitest';
 import { GroupWorld } from '../../support/group-world.ts';
 
@@ -138,4 +139,18 @@ test('budgets: states of share groups are refused, and fit again after a deletio
   expect(await fill((at) => start(`${at}${LONG}`))).toEqual([8, 'COORDINATOR_NOT_AVAILABLE']);
   expect(await world.delete(`0${LONG}`)).toBe('none');
   expect(await start(`8${LONG}`)).toBe('none');
+});
+
+test('budgets: one that refuses is a problem, until there is room again', async () => {
+  const world = await World.open('problem');
+  const summaries = async (): Promise<string[]> => {
+    const channel = world.client.rpc.connect('broker-1:19100', { purpose: 'client', clientId: 'test' });
+    const asked = channel.call(ApiService.describeProblems, DescribeProblemsRequest.create({}), { timeoutMs: 20_000 });
+    return (await world.settle(asked)).problems.flatMap(({ kind, summary }) => (kind === 'memory-full' ? summary : []));
+  };
+  expect(await summaries()).toEqual([]);
+  await fill((at) => world.store(`g${at >> 2}`, LONG, at % 4));
+  expect(await summaries()).toEqual(['broker 1 refuses more offsets']);
+  await world.delete('g0');
+  expect(await summaries()).toEqual([]);
 });

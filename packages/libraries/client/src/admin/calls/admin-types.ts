@@ -161,6 +161,8 @@ export interface ClusterDescription {
   readonly restoreId?: string;
   /** Present if the brokers lack Kafka's requests for transactions, as those of some managed services do. */
   readonly lacksTransactions?: true;
+  /** Present if the broker has not heard from the controllers since its start. The states of the brokers are old then. */
+  readonly isUnconfirmed?: true;
   readonly brokers: readonly BrokerDescription[];
 }
 

@@ -1,6 +1,6 @@
 /** The admin's calls for the cluster as a whole: its brokers, its controllers and its feature levels. */
 
-import type { UnaryMethod } from '@moldau/base';
+import { sleep, type UnaryMethod } from '@moldau/base';
 import { ApiService, type QuorumReplica } from '@moldau/proto';
 import { checkPartition } from '../../core/base/checks.ts';
 import { errorFromCall, MoldauError } from '../../core/base/errors.ts';
@@ -18,8 +18,10 @@ import type {
 } from '../calls/admin-types.ts';
 import { askMayStop, waitUntilMayStop } from './may-stop.ts';
 
+const STARTING_RETRY_MS = 200;
+
 export async function describeCluster(source: ClientParts, options: AdminOptions): Promise<ClusterDescription> {
-  const { clusterId, controllerId, brokers, restoreId, lacksTransactions } = await askMetadata(
+  const { clusterId, controllerId, brokers, restoreId, lacksTransactions, isUnconfirmed } = await askMetadata(
     source,
     { topics: [], brokersOnly: true },
     options,
@@ -30,11 +32,12 @@ export async function describeCluster(source: ClientParts, options: AdminOptions
     controllerId,
     ...(restoreId !== '' && { restoreId }),
     ...(lacksTransactions && { lacksTransactions }),
+    ...(isUnconfirmed && { isUnconfirmed }),
     brokers: [...brokers].sort((left, right) => left.brokerId - right.brokerId),
   };
 }
 
-/** Sends a request to this broker, once. */
+/** Sends a request to this broker. It is repeated only while the broker starts, and so does nothing. */
 export async function askBroker<Request, Response>(
   source: ClientParts,
   brokerId: number,
@@ -46,11 +49,19 @@ export async function askBroker<Request, Response>(
   const broker = brokers.find((each) => each.brokerId === brokerId);
   if (broker === undefined) throw new MoldauError('INVALID_ARGUMENT', `there is no broker ${brokerId}`);
   const { timeoutMs, signal } = callOptions(options);
-  try {
-    const limits = { timeoutMs, ...(signal && { signal }) };
-    return await source.connections.channel(broker.grpcAddress).call(method, request, limits);
-  } catch (error) {
-    throw errorFromCall(error);
+  const { clock, timers } = source.ports;
+  const endMs = clock.nowMs() + timeoutMs;
+  for (;;) {
+    try {
+      const limits = { timeoutMs: Math.max(1, Math.ceil(endMs - clock.nowMs())), ...(signal && { signal }) };
+      return await source.connections.channel(broker.grpcAddress).call(method, request, limits);
+    } catch (error) {
+      const cause = errorFromCall(error);
+      if (!(cause instanceof MoldauError) || cause.code !== 'NOT_LEADER_OR_FOLLOWER') throw cause;
+      if (clock.nowMs() + STARTING_RETRY_MS >= endMs)
+        throw new MoldauError('TIMED_OUT', `broker ${brokerId}: ${cause.message}`, { cause });
+    }
+    await sleep(timers, STARTING_RETRY_MS, signal);
   }
 }
 

@@ -28,6 +28,7 @@ export type ClusterProblemKind =
   | 'disk-filling'
   | 'overloaded'
   | 'clock-wrong'
+  | 'memory-full'
   | 'coordinator-out-of-service'
   | 'catalog-unreadable'
   | 'restore-stopped'

@@ -1,9 +1,14 @@
 import type { BrokerDescription } from '@moldau/client';
+import { CliError, EXIT } from '../../cli-error.ts';
 import type { Context } from '../../context.ts';
 import type { Column } from '../../output/table.ts';
 
 export async function listBrokers(context: Context): Promise<number> {
-  const { brokers } = await (await context.admin()).describeCluster(context.call);
+  const { brokers, isUnconfirmed } = await (await context.admin()).describeCluster(context.call);
+  if (isUnconfirmed) {
+    const message = 'the broker that answered has not heard from the controllers since it started';
+    throw new CliError('NOT_CONTROLLER', message, { exitCode: EXIT.unreachable, hint: 'run npx moldau why' });
+  }
   const unit: Column<BrokerDescription> = { header: 'UNIT', value: (broker) => broker.unit ?? '', right: true };
   const columns: readonly Column<BrokerDescription>[] = [
     { header: 'ID', value: (broker) => broker.brokerId, right: true },

@@ -196,6 +196,7 @@ const OUTAGE_KINDS: readonly string[] = [
   'broker-out-of-touch',
   'stray-replicas',
   'coordinator-out-of-service',
+  'memory-full',
   'catalog-unreadable',
   'disk-filling',
 ];

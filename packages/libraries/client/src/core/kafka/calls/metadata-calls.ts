@@ -74,6 +74,7 @@ function infoOf({ clusterId, controllerId, brokers, topics }: KafkaMetadata): Me
     controllerId,
     restoreId: '',
     makesTicks: false,
+    isUnconfirmed: false,
     wallMs: undefined,
     brokers: brokers.map(({ nodeId, rack, ...endpoint }) => {
       const address = formatAddress(endpoint);
