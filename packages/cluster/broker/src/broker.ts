@@ -135,6 +135,11 @@ export class Broker {
     return this.#parts.shutdown.run(options);
   }
 
+  /** Whether a clean {@link close} has ended with acknowledged records that the next leader of their partition lacks. */
+  get hasLostRecords(): boolean {
+    return this.#parts.shutdown.hasLostRecords;
+  }
+
   #samples(): ReturnType<MetricsSource['samples']> {
     const { client, coordinators, observer, ports } = this.#parts;
     const { authentication, inFlight, produceDurations, requests } = this.#parts.services;

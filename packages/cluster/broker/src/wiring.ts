@@ -465,7 +465,7 @@ function wireReplication(
 function wireRequests(
   { ports, logger, config, link, turn, diskReads, peerSilence, disks, directories }: Basics,
   parts: Parts<'observer' | 'timeline' | 'coordinators' | 'producerIds' | 'replicas'>,
-  later: Later<'activation'>,
+  later: Later<'activation' | 'shutdown'>,
 ): Parts<'clientQuotas' | 'requests' | 'share' | 'keys'> {
   const { observer, timeline, coordinators, producerIds, replicas } = parts;
   const { clock, checksum, timers, stopProcess } = ports;
@@ -493,6 +493,7 @@ function wireRequests(
     starts: new TransactionStarts(),
     image: () => observer.image,
     isCurrent: () => later().activation.isActive,
+    isStopping: () => later().shutdown.hasBegun,
     peerSilence,
     partition: (topicId, partition) => replicas.get(topicId, partition),
     transactionPartitions: coordinators.transactionPartitions,

@@ -42,7 +42,7 @@ import { zoneFindings } from './balance/zone-findings.ts';
 import { BrokerWatch, rejection, type WatchedCluster } from './brokers/broker-watch.ts';
 import { StartingBrokers } from './brokers/starting-brokers.ts';
 import type { ControllerConfig, ControllerTimes } from './config.ts';
-import { beginShutdown, fenceBroker, setDemotion, unfenceBroker } from './managers/brokers.ts';
+import { beginShutdown, endLeaderWait, fenceBroker, setDemotion, unfenceBroker } from './managers/brokers.ts';
 import type { Decision, DecisionContext } from './managers/decision.ts';
 import { foundCluster } from './managers/features.ts';
 import { CommittedLog } from './metadata-feed/committed-log.ts';
@@ -420,6 +420,11 @@ export class QuorumController implements MetadataReactions, WatchedCluster {
 
   beginShutdown(brokerId: NodeId): void {
     this.#write(beginShutdown(this.projected, brokerId), 'it was told to stop');
+  }
+
+  endLeaderWait(brokerId: NodeId): void {
+    const records = endLeaderWait(this.projected, brokerId);
+    if (records.length > 0) this.#write(records, `broker ${brokerId}, the last leader, has not returned`);
   }
 
   confirmLeadership(): Promise<void> {

@@ -2,7 +2,13 @@ import { errorCodeFromNumber, NO_ERROR } from '@moldau/base';
 import { type ClusterImage, configResourceKey, partitionOf, topicByName, topicConfig } from '@moldau/metadata';
 import { AlteredResource, ConfigChange, type MetadataRecord, type NewTopic, type Outcome } from '@moldau/proto';
 import { describe, expect, test } from 'vitest';
-import { fenceBroker, registerBroker, unfenceBroker, unregisterBroker } from '../src/managers/brokers.ts';
+import {
+  endLeaderWait,
+  fenceBroker,
+  registerBroker,
+  unfenceBroker,
+  unregisterBroker,
+} from '../src/managers/brokers.ts';
 import { alterConfigs } from '../src/managers/configs.ts';
 import { checkInitialConfigs, foundCluster, updateFeatures } from '../src/managers/features.ts';
 import { allocateProducerIds } from '../src/managers/producer-ids.ts';
@@ -313,7 +319,11 @@ describe('broker state', () => {
     ]);
     const bothFenced = apply(fenced, fenceBroker(fenced, 2));
     expect(topicByName(bothFenced, 'prices')?.partitions.map(({ leader }) => leader)).toEqual([-1, -1]);
-    const back = apply(bothFenced, unfenceBroker(bothFenced, 1));
+    const last = apply(bothFenced, unfenceBroker(bothFenced, 2));
+    expect(topicByName(last, 'prices')?.partitions.map(({ leader }) => leader)).toEqual([2, 2]);
+    // Broker 2 registered with clean directories, so only the watch knows that it is not starting.
+    const waiting = apply(bothFenced, unfenceBroker(bothFenced, 1));
+    const back = apply(waiting, endLeaderWait(waiting, 2));
     expect(topicByName(back, 'prices')?.partitions.map(({ leader, isr, elr }) => [leader, isr, elr])).toEqual([
       [1, [1], [2]],
       [1, [1], [2]],

@@ -67,13 +67,14 @@ const ROWS: readonly Row[] = [
     after: [[2], [1], 2],
   },
   {
-    story: 'the last ISR member leaves: there is no leader, the ISR is empty, and all are in the ELR',
+    story:
+      'the last ISR member leaves: there is no leader, the ISR is empty, and all are in the ELR, the last leader first',
     isr: [2],
     elr: [1],
     leader: 2,
     active: [],
     request: { election: 'when-needed', isr: [] },
-    after: [[], [1, 2], -1],
+    after: [[], [2, 1], -1],
   },
   {
     story: 'a replica outside ISR and ELR is not elected',
@@ -227,6 +228,7 @@ function changed(
   const change = changePartition(before, request, {
     ...minimumOf(min),
     isActive: (id) => active.includes(id),
+    isExpected: () => false,
     lostPeersOf: () => [],
     rankOf: () => 0,
     isDemoted: () => false,

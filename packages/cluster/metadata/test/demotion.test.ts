@@ -54,6 +54,7 @@ describe('demotion', () => {
     const context = {
       ...minimumOf(2),
       isActive: () => true,
+      isExpected: () => false,
       lostPeersOf: () => [],
       rankOf: () => 0,
       isDemoted: (id: number) => id === 1,

@@ -29,6 +29,7 @@ function changed(before: PartitionState, request: PartitionChangeRequest, active
   const change = changePartition(before, request, {
     ...minimumOf(min),
     isActive: (id) => active.includes(id),
+    isExpected: () => false,
     lostPeersOf: () => [],
     rankOf: () => 0,
     isDemoted: () => false,
@@ -249,7 +250,14 @@ describe('reassignment', () => {
     const change = changePartition(
       moving,
       { election: 'when-needed', isr: [1, 2, 3] },
-      { ...minimumOf(2), isActive: () => true, lostPeersOf: () => [], rankOf: () => 0, isDemoted: () => false },
+      {
+        ...minimumOf(2),
+        isActive: () => true,
+        isExpected: () => false,
+        lostPeersOf: () => [],
+        rankOf: () => 0,
+        isDemoted: () => false,
+      },
     );
     expect(change).toMatchObject({ addingReplicas: { brokerIds: [] }, removingReplicas: { brokerIds: [] } });
     if (change === undefined) return;

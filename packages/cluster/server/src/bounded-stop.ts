@@ -30,11 +30,12 @@ interface Stopping {
   readonly logger: Logger;
 }
 
-/** Closes a node within `controlled.shutdown.timeout.ms`. Returns whether that succeeded, and logs why not. */
+/** Closes a node within `controlled.shutdown.timeout.ms`. Returns whether that succeeded without a loss, and logs why not. */
 export async function closeInTime(stopping: Stopping, open: OpenNode, reason: StopReason): Promise<boolean> {
   const { config } = stopping;
   const timeoutMs = config.settings.integer('controlled.shutdown.timeout.ms');
   const alone = reason === 'supervisor gone' && !config.roles.has('broker');
+  const roles = [...open.roles];
   const impatient = Promise.withResolvers<void>();
   const patience = runningDeadline(timeoutMs * BROKER_SHARE, () => impatient.resolve());
   const closing = (async () => {
@@ -50,7 +51,7 @@ export async function closeInTime(stopping: Stopping, open: OpenNode, reason: St
   const isRemoved = await endsWithin(NODE_FILE_MS_MAX, removeNodeInfo(config.nodeDir));
   if (!isRemoved)
     stopping.logger.error('node.json cannot be removed: its disk does not answer', { path: config.nodeDir });
-  return isClosed && !hangs && isRemoved;
+  return isClosed && !hangs && isRemoved && !roles.some(({ hasLostRecords }) => hasLostRecords);
 }
 
 /** The kernel may keep a process whose disk hangs, and its open ports with it. */

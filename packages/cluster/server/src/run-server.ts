@@ -53,7 +53,7 @@ import { writeNodeInfo } from './node-file.ts';
 import { OpenNode } from './open-node.ts';
 import { type ConfigSources, readConfig } from './read-config.ts';
 import { startRoles } from './start-roles.ts';
-import { EXIT_CODE_STOP_TOO_SLOW, StopRequest, shardStopSignals } from './stop-request.ts';
+import { EXIT_CODE_STOP_FAILED, StopRequest, shardStopSignals } from './stop-request.ts';
 import { NodeTls } from './tls/node-tls.ts';
 import { endOrphanedShards } from './unit/orphaned-shards.ts';
 import { runUnit } from './unit/run-unit.ts';
@@ -268,7 +268,7 @@ async function runNode(
       .then(() => waits.run(() => announce(config, open, logger, supervisor)));
     if (!(await startsUnlessHanging(stopping, starting, stop.requested))) {
       await freeAdminPort(open);
-      return EXIT_CODE_STOP_TOO_SLOW;
+      return EXIT_CODE_STOP_FAILED;
     }
   } catch (error) {
     await open.close();
@@ -288,7 +288,7 @@ async function runNode(
   if (clean) process.off('exit', atExit);
   logger.info('stopped', { clean });
   if (rejection !== undefined) throw rejection;
-  return clean ? 0 : EXIT_CODE_STOP_TOO_SLOW;
+  return clean ? 0 : EXIT_CODE_STOP_FAILED;
 }
 
 async function announce(

@@ -16,6 +16,8 @@ export interface RunningRole {
   readonly mayStop: AskMayStop;
   /** The cluster's metadata that this role has applied. */
   inspect(): { readonly image: ClusterImage };
+  /** Whether its stop has lost acknowledged records. */
+  readonly hasLostRecords?: boolean;
   /** Hands over its leadership, then stops. */
   close(): Promise<void>;
 }

@@ -6,7 +6,7 @@ import { STOP_MESSAGE } from './entry-file.ts';
 export type StopReason =
   StopSignal | 'asked by the supervisor' | 'supervisor gone' | 'rejected by the cluster' | 'a shard cannot run';
 
-export const EXIT_CODE_STOP_TOO_SLOW = 1;
+export const EXIT_CODE_STOP_FAILED = 1;
 
 type StopEvent = StopSignal | 'message' | 'disconnect';
 type Listener = (message?: unknown) => void;

@@ -1,9 +1,11 @@
 import { sleep } from '@moldau/base';
 import type { ClusterImage } from '@moldau/metadata';
+import type { Partition } from '../partitions/partition.ts';
 import type { Activation } from './activation.ts';
 import type { BrokerParts } from './broker-parts.ts';
 import type { DirectoryUpkeep } from './directory-upkeep.ts';
 import type { Listeners } from './listeners.ts';
+import { PromisedRecords } from './promised-records.ts';
 import type { Recurring } from './recurring.ts';
 
 const CONTROLLED_SHUTDOWN_MS = 10_000;
@@ -15,6 +17,11 @@ const METADATA_WAIT_MS_MAX = 500;
 /** Time limit for storing the locks of running jobs. It takes one replicated write. */
 const LOCKS_WAIT_MS_MAX = 500;
 const HANG_POLL_MS = 100;
+/** Share of the time limit in which the successors must get the acknowledged records. The rest is for the controller. */
+const SUCCESSORS_SHARE = 0.5;
+const SUCCESSORS_POLL_MS = 5;
+/** The error for lost records names at most this many partitions. */
+const NAMED_PARTITIONS_MAX = 10;
 
 /** What runs beside the parts, and must be stopped or awaited too. */
 interface Running {
@@ -29,6 +36,7 @@ export class Shutdown {
   readonly #parts: BrokerParts;
   readonly #running: Running;
   #closing: Promise<void> | undefined;
+  #hasLostRecords = false;
 
   constructor(parts: BrokerParts, running: Running) {
     this.#parts = parts;
@@ -37,6 +45,11 @@ export class Shutdown {
 
   get hasBegun(): boolean {
     return this.#closing !== undefined;
+  }
+
+  /** Whether the clean stop has ended with acknowledged records that the next leader of their partition lacks. */
+  get hasLostRecords(): boolean {
+    return this.#hasLostRecords;
   }
 
   /** Later calls return the promise of the first. */
@@ -56,10 +69,15 @@ export class Shutdown {
     const parts = this.#parts;
     const { activation, listeners, recurring, upkeep } = this.#running;
     const waitMs = parts.config.controlledShutdownMs ?? CONTROLLED_SHUTDOWN_MS;
-    const deadlineMs = parts.ports.clock.nowMs() + waitMs;
+    const startMs = parts.ports.clock.nowMs();
+    const deadlineMs = startMs + waitMs;
+    const promised = new PromisedRecords(parts);
     if (clean && parts.registration.brokerEpoch !== undefined) {
+      while (!promised.checkSuccessors() && parts.ports.clock.nowMs() < startMs + waitMs * SUCCESSORS_SHARE)
+        await sleep(parts.ports.timers, SUCCESSORS_POLL_MS);
+      const leftMs = Math.max(deadlineMs - parts.ports.clock.nowMs(), waitMs * (1 - SUCCESSORS_SHARE));
       await Promise.race([parts.share.prepareHandOver(), sleep(parts.ports.timers, LOCKS_WAIT_MS_MAX)]);
-      await Promise.race([this.#handOver(), sleep(parts.ports.timers, waitMs)]);
+      await Promise.race([this.#handOver(), sleep(parts.ports.timers, leftMs)]);
     }
     // A disk that answers in time still gets the records that were acknowledged from memory.
     while (clean && this.#hasHangingDisk && parts.ports.clock.nowMs() < deadlineMs)
@@ -97,7 +115,18 @@ export class Shutdown {
     await parts.keys.close();
     await Promise.all([parts.disks.close(), parts.directories.close({ clean })]);
     await parts.keyValues.close();
+    this.#reportLost(promised.unsaved());
     parts.logger.info('closed', { clean });
+  }
+
+  #reportLost(lost: readonly Partition[]): void {
+    if (lost.length === 0) return;
+    this.#hasLostRecords = true;
+    const partitions = lost.slice(0, NAMED_PARTITIONS_MAX).map(({ topic, partition }) => `${topic}-${partition}`);
+    this.#parts.logger.error('stopped before acknowledged records reached the next leader or the disk', {
+      count: lost.length,
+      partitions,
+    });
   }
 
   get #hasHangingDisk(): boolean {

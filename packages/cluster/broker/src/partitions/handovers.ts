@@ -9,6 +9,8 @@ import type { PartitionContext } from './partition-context.ts';
 //   the old leader   serves no more clients, and pushes until the successor has reported all that it has acknowledged
 //   the successor    follows until the old leader ends the subscription
 //
+// A leader that chooses to leave has waited for its successors before: see Partition.successorsHave.
+//
 // For the log, each delay is the same as metadata that arrives late, so the rules of replication hold as they are.
 
 /** Time in which a successor that lags must catch up. Clients wait meanwhile. */
@@ -82,7 +84,7 @@ export class Handovers {
     if (successorId === NO_LEADER || isInternalTopic(topic)) return undefined;
     if (successorId === nodeId) return this.#context.expectsPushes(partition) ? partition.log.endOffset : undefined;
     if (leader === undefined || !leader.isFollowedBy(successorId)) return undefined;
-    const end = Math.max(leader.highWatermark, leader.countedEndOf(successorId) ?? 0);
+    const end = leader.knownEndOf(successorId);
     return end < leader.promisedEnd ? end : undefined;
   }
 

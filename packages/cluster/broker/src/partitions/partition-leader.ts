@@ -282,6 +282,11 @@ export class PartitionLeader {
     return brokerId === this.#nodeId ? this.#countedEnd : this.#followers.get(brokerId)?.countedEnd;
   }
 
+  /** Returns the end of the records that a replica which may be elected is known to have. */
+  knownEndOf(brokerId: NodeId): Offset {
+    return Math.max(this.#highWatermark, this.countedEndOf(brokerId) ?? 0);
+  }
+
   /**
    * Sets this replica's own counted end: its flushed end, or its log end. A lower value, after the topic became
    * `flushed`, has no effect until the flushes have passed the value that already counted.

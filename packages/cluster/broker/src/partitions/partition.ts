@@ -295,6 +295,17 @@ export class Partition implements TurnTask {
     return [isr, elr, this.leader?.maximalIsr() ?? []].some((members) => members.includes(brokerId));
   }
 
+  /** Whether every other replica that the controller could elect now has the records below this offset. */
+  successorsHave(end: Offset): boolean {
+    const { leader, nodeId } = this;
+    if (leader === undefined) return true;
+    return [...leader.maximalIsr(), ...this.#state.elr].every((id) => {
+      const broker = this.#context.broker(id);
+      const isElectable = broker?.fenced === false && !broker.shuttingDown && !isReplicaOffline(this.#state, id);
+      return id === nodeId || !isElectable || leader.knownEndOf(id) >= end;
+    });
+  }
+
   /**
    * Whether a follower that cannot continue this leader's log must wait, and not start over: it has older records that the
    * disks should keep, and this leader is still getting them back. New records come first, so it does not wait while the ISR
@@ -645,7 +656,9 @@ export class Partition implements TurnTask {
     const { broker, clock, lagMsMax } = this.#context;
     const nowMs = clock.nowMs();
     const { awaitsReturn } = leader;
-    const resignation = this.log.isFull || this.#waitsForOwnDisk(leader) ? leader.resign(broker, nowMs) : undefined;
+    // A full disk is sound and takes no more records, so its leader can wait until no successor would lose any.
+    const mayResign = this.log.isFull ? this.successorsHave(leader.promisedEnd) : this.#waitsForOwnDisk(leader);
+    const resignation = mayResign ? leader.resign(broker, nowMs) : undefined;
     if ((resignation ?? leader.decide(broker, nowMs, lagMsMax())) !== undefined) this.#context.propose(this);
     if (awaitsReturn && !leader.awaitsReturn) this.progressed();
   }

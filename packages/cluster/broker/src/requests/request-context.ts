@@ -37,6 +37,7 @@ export interface RequestContext extends ReadBudgets {
   readonly image: () => ClusterImage;
   /** Whether the metadata was updated in this run of the broker. The stored metadata may be older than a topic. */
   readonly isCurrent: () => boolean;
+  readonly isStopping: () => boolean;
   readonly peerSilence: PeerSilence;
   readonly partition: (topicId: TopicId, partition: PartitionId) => Partition | undefined;
   readonly transactionPartitions: TransactionPartitions;

@@ -60,7 +60,7 @@ async function sendDuring(world: BrokerWorld, topicId: string, change: () => unk
 test.for(Object.entries(CHANGES))('handover: %s loses no record of acks=1', async ([name, change]) => {
   const [world, topicId] = await open(name);
   const lastOffset = await sendDuring(world, topicId, () => change(world, topicId));
-  expect(lastOffset).toBeGreaterThan(50);
+  expect(lastOffset).toBeGreaterThanOrEqual(50);
   expect(await successionMs(world, topicId)).toBeLessThan(10);
   expect(world.replica(leaderOf(world, topicId), topicId)?.endOffset).toBeGreaterThan(lastOffset);
 });
@@ -73,6 +73,82 @@ test.for(['a stop', 'an election'])('handover: at %s, a successor that lags gets
   await successionMs(world, topicId);
   expect(leaderOf(world, topicId)).toBe(2);
   expect(world.replica(2, topicId)?.endOffset).toBeGreaterThan(lastOffset);
+});
+
+test('handover: a stop passes over a successor that is silent, and loses nothing', async () => {
+  const [world, topicId] = await open('silent successor');
+  const cutAndStop = (): Promise<void> => {
+    world.network.partition('broker-1', 'broker-2');
+    return world.broker(1).close();
+  };
+  world.network.setQuality('broker-1', 'broker-2', { startMs: 30, endMs: 31 });
+  const lastOffset = await sendDuring(world, topicId, cutAndStop);
+  await successionMs(world, topicId);
+  expect(leaderOf(world, topicId)).toBe(3);
+  expect(world.replica(3, topicId)?.endOffset).toBeGreaterThan(lastOffset);
+  expect(world.broker(1).hasLostRecords).toBe(false);
+});
+
+test.for([0, 2, 10, 40])('handover: a successor that stops %i ms after the leader loses nothing', async (ms) => {
+  const [world, topicId] = await open(`two stops ${ms}`);
+  for (const host of ['broker-2', 'broker-3']) world.network.setQuality('broker-1', host, { startMs: 30, endMs: 31 });
+  const second = Promise.withResolvers<void>();
+  const lastOffset = await sendDuring(world, topicId, () => {
+    world.client.timers.after(ms, () => second.resolve(world.broker(2).close()));
+    return Promise.all([world.broker(1).close(), second.promise]);
+  });
+  await world.until(() => world.replica(3, topicId)?.serves === true);
+  expect(world.replica(3, topicId)?.endOffset).toBeGreaterThan(lastOffset);
+});
+
+test('handover: a stop says so if no successor gets the records in time', async () => {
+  const [world, topicId] = await open('cut off');
+  world.controller.turnOffDemotions();
+  for (const host of ['broker-2', 'broker-3']) world.network.partition('broker-1', host);
+  await sendDuring(world, topicId, () => world.broker(1).close());
+  expect(world.broker(1).hasLostRecords).toBe(true);
+});
+
+/** Brokers 1 and 2 stop, and broker 3 acknowledges a second record alone. */
+async function lastAlone(seed: string): Promise<[BrokerWorld, string]> {
+  const [world, topicId] = await open(seed);
+  // The directories of broker 3 have been closed cleanly before.
+  await stop(world, 3);
+  await world.startBroker(3);
+  await world.until(() => world.replica(1, topicId)?.isr.length === 3);
+  for (const id of [1, 2]) await stop(world, id);
+  await world.until(() => world.replica(3, topicId)?.serves === true);
+  expect(await world.producer(3).produce(topicId, ['alone'], { acks: 1 })).toMatchObject({ errorCode: 0 });
+  return [world, topicId];
+}
+
+async function stop(world: BrokerWorld, id: number): Promise<void> {
+  await world.settle(world.broker(id).close());
+  expect(world.broker(id).hasLostRecords).toBe(false);
+  world.kill(id);
+}
+
+test.for([0, 20_000])('handover: a partition waits for its last leader, which starts %i ms late', async (ms) => {
+  const [world, topicId] = await lastAlone(`late by ${ms}`);
+  await stop(world, 3);
+  for (const id of [1, 2]) await world.startBroker(id);
+  await world.run(ms);
+  world.network.setQuality('controller', 'broker-3', { startMs: 100, endMs: 101 });
+  await world.startBroker(3);
+  await world.until(() => world.replica(2, topicId)?.highWatermark === 2);
+});
+
+test.for([
+  { what: 'stopped', msMin: 29_000, msMax: 31_000, end: stop },
+  { what: 'crashed', msMin: 0, msMax: 500, end: (world: BrokerWorld) => world.kill(3) },
+])('handover: a last leader that has $what for good is awaited for at most $msMax ms', async (each) => {
+  const [world, topicId] = await lastAlone(each.what);
+  await each.end(world, 3);
+  await world.until(() => leaderOf(world, topicId) === -1);
+  await world.startBroker(2);
+  const startMs = world.scheduler.nowMs;
+  await world.until(() => world.replica(2, topicId)?.serves === true, each.msMax);
+  expect(world.scheduler.nowMs - startMs).toBeGreaterThanOrEqual(each.msMin);
 });
 
 test.for([

@@ -37,6 +37,7 @@ import { Demotions } from '../sick-parts/demotions.ts';
 import type { Handover } from '../sick-parts/handover.ts';
 import { BrokerLiveness } from './broker-liveness.ts';
 import { FencingBackoff } from './fencing-backoff.ts';
+import { LeaderWaits } from './leader-waits.ts';
 
 /** The parts of the controller that the watch needs. */
 export interface WatchedCluster {
@@ -62,6 +63,7 @@ export interface WatchedCluster {
   unfence(brokerId: NodeId): void;
   setDemotion(brokerId: NodeId, demotion: Demotion | undefined, cause: string): void;
   beginShutdown(brokerId: NodeId): void;
+  endLeaderWait(brokerId: NodeId): void;
 }
 
 interface Connection {
@@ -89,6 +91,7 @@ export class BrokerWatch {
   readonly #liveness: BrokerLiveness;
   readonly #demotions: Demotions;
   readonly #backoff = new FencingBackoff();
+  readonly #leaderWaits = new LeaderWaits();
   readonly #connections = new Map<NodeId, Connection>();
   /** Broker epochs being probed: the next run of a broker may die while the previous one is still being probed. */
   readonly #probing = new Set<string>();
@@ -103,6 +106,7 @@ export class BrokerWatch {
     this.#cluster = cluster;
     this.#liveness = new BrokerLiveness(times.sessionTimeoutMs);
     this.#liveness.follow(cluster.committed, ports.clock.nowMs());
+    this.#leaderWaits.follow(cluster.committed);
     this.#demotions = new Demotions(times.connectGraceMs);
     this.#demotions.tick(cluster.committed, { elapsedMs: 0, limitMs: this.#stallLimitMs(), patienceMs: 0 });
     this.#tests = this.#testsText();
@@ -191,6 +195,7 @@ export class BrokerWatch {
 
   /** Follows a committed batch: updates the sessions, and informs the brokers that changed. */
   applied(delta: ClusterDelta): void {
+    this.#leaderWaits.applied(this.#cluster.committed, delta);
     if (delta.brokers.length === 0) return;
     this.#liveness.follow(this.#cluster.committed, this.#ports.clock.nowMs());
     for (const { brokerId } of delta.brokers) this.#respond(brokerId);
@@ -235,11 +240,17 @@ export class BrokerWatch {
       if (lateMs > TICK_LATE_MS_MAX + this.#cluster.patienceMs) this.#liveness.delay(lateMs, nowMs);
       this.#tickAfter(TICK_MS);
       this.#judgeStalls();
+      this.#endLeaderWaits();
       // Read everything that has arrived before fencing a broker.
       const extraMs = this.#cluster.stallMsMax + this.#patienceMs() + this.#handoverMs();
       const byMs = nowMs - extraMs;
       if (this.#liveness.expired(byMs).length > 0) this.#ports.timers.afterPoll(() => this.#expire({ byMs, extraMs }));
     });
+  }
+
+  #endLeaderWaits(): void {
+    for (const brokerId of this.#leaderWaits.tick(this.#cluster.committed, TICK_MS))
+      this.#cluster.endLeaderWait(brokerId);
   }
 
   #judgeStalls(): void {

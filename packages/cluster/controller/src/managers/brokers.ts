@@ -13,6 +13,7 @@ import {
   incompleteRecords,
   mayHaveLostRecords,
   partitionsAfterRemoval,
+  partitionsAfterWait,
   partitionsAtRegistration,
   partitionsWithBroker,
   partitionsWithoutBroker,
@@ -186,6 +187,11 @@ export function beginShutdown(image: ClusterImage, brokerId: NodeId): MetadataRe
     stateRecord(broker, { fenced: broker.fenced, shuttingDown: true }),
     ...partitionChanges(partitionsWithoutBroker(image, brokerId, electable(image))),
   ];
+}
+
+/** Elects other replicas for the partitions that wait for this broker, their last leader. */
+export function endLeaderWait(image: ClusterImage, brokerId: NodeId): MetadataRecord[] {
+  return partitionChanges(partitionsAfterWait(image, brokerId, electable(image)));
 }
 
 /** @throws RequestError while the broker is not fenced, or with `onlyIfEmpty` while it has replicas */

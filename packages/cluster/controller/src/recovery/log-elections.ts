@@ -172,7 +172,7 @@ function withUnreached(verdict: LogVerdict, unreached: readonly NodeId[]): LogVe
 function election(image: ClusterImage, { state }: Unelected, { best }: LogVerdict): PartitionChangeRecord | undefined {
   const context = partitionContext(image, topicOf(image, state), electable(image));
   const elr = state.isRecoveringFromBucket ? best.slice(0, 1) : best;
-  return changePartition({ ...state, elr }, { election: 'when-needed' }, context);
+  return changePartition({ ...state, elr }, { election: 'at-once' }, context);
 }
 
 function keyOf({ topicId, partition }: Pick<PartitionState, 'topicId' | 'partition'>): string {

@@ -20,6 +20,7 @@ import type { PartitionLog } from '../partition/partition-log.ts';
 import { CHUNK_OVERHEAD_BYTES } from '../partition/tail.ts';
 import type { Chunk } from '../segment/chunk.ts';
 import { OpenSegments } from '../segment/open-segments.ts';
+import type { SpaceWaits } from '../space-waits.ts';
 import { DAMAGED_FILE_NAME } from './directory-recovery.ts';
 import { FreeSpace } from './free-space.ts';
 import { inSlices } from './in-slices.ts';
@@ -111,6 +112,7 @@ export class DirectoryCore implements LogHost {
   /** Size of all appends so far. */
   appendedBytes = 0;
   storesLossOffset = false;
+  readonly #waits: SpaceWaits;
   readonly #events: LogDirectoryEvents;
   readonly #segmentWrites: SegmentWrites;
   readonly #overdue = new Set<HostedLog>();
@@ -151,11 +153,13 @@ export class DirectoryCore implements LogHost {
       readonly config: LogDirectoryConfig;
       readonly observer?: LogObserver;
       readonly directIoBlockBytes: number | undefined;
+      readonly waits: SpaceWaits;
     },
     events: LogDirectoryEvents,
   ) {
     this.ports = ports;
     this.path = options.path;
+    this.#waits = options.waits;
     this.config = options.config;
     this.observer = options.observer;
     this.ageClock = new AgeClock(ports.clock);
@@ -237,8 +241,9 @@ export class DirectoryCore implements LogHost {
     await this.#journal?.abandon();
   }
 
+  /** A write that finds no space shows it sooner than the next measurement. */
   get isFull(): boolean {
-    return this.space.isExhausted();
+    return this.space.isExhausted() || this.#waits.isWaiting;
   }
 
   get mayRecycle(): boolean {

@@ -160,7 +160,7 @@ export class LogDirectory {
     const disk = waits.disk(() => opening.isDone);
     const core = new DirectoryCore(
       { ...ports, disk },
-      { ...options, directIoBlockBytes: lock.directIoBlockBytes },
+      { ...options, directIoBlockBytes: lock.directIoBlockBytes, waits },
       events,
     );
     try {

@@ -4,10 +4,16 @@
  * for 10,000. An index by broker would cost more to keep correct.
  */
 
-import { getOrCreate, type NodeId, topicPartitionKey } from '@moldau/base';
+import { getOrCreate, NO_LEADER, type NodeId, topicPartitionKey } from '@moldau/base';
 import type { PartitionChangeRecord, ReplicaFault } from '@moldau/proto';
 import { topicDurability } from '../configs/topic-config.ts';
-import { type ClusterImage, isDemotedIn, type TopicImage } from '../image/cluster-image.ts';
+import {
+  allPartitions,
+  type BrokerState,
+  type ClusterImage,
+  isDemotedIn,
+  type TopicImage,
+} from '../image/cluster-image.ts';
 import {
   hasReplica,
   isReplicaOffline,
@@ -15,7 +21,13 @@ import {
   OFFLINE_DIRECTORY,
   type PartitionState,
 } from '../image/partition-state.ts';
-import { changePartition, type PartitionChangeRequest, type PartitionContext } from './change-partition.ts';
+import { isInternalTopic } from '../topic-name.ts';
+import {
+  changePartition,
+  lastLeaderOf,
+  type PartitionChangeRequest,
+  type PartitionContext,
+} from './change-partition.ts';
 import {
   type DirectoryClaims,
   directoryForReplica,
@@ -68,6 +80,34 @@ export function partitionsWithBroker(
   );
 }
 
+/** Returns the last leaders for which a partition waits, although another member of its ELR could lead. */
+export function awaitedLeaderIds(image: ClusterImage, isActive: IsActive): Set<NodeId> {
+  const ids = new Set<NodeId>();
+  if ([...image.brokers.keys()].every(isActive)) return ids;
+  for (const partition of allPartitions(image)) {
+    if (partition.leader !== NO_LEADER) continue;
+    if (partition.elr.some((id) => isActive(id) && !isReplicaOffline(partition, id))) ids.add(lastLeaderOf(partition));
+  }
+  return ids;
+}
+
+/** The partitions that wait for this broker, their last leader, elect another member of their ELR. */
+export function partitionsAfterWait(
+  image: ClusterImage,
+  brokerId: NodeId,
+  isActive: IsActive,
+): PartitionChangeRecord[] {
+  return changePartitions(image, isActive, (partition) =>
+    partition.leader === NO_LEADER && lastLeaderOf(partition) === brokerId ? { election: 'at-once' } : undefined,
+  );
+}
+
+/** The metadata does not tell a broker that starts from one that has crashed since. The active controller does. */
+function isExpected(broker: BrokerState | undefined): boolean {
+  if (broker === undefined || broker.demotion !== undefined) return false;
+  return broker.shuttingDown || (broker.fenced && broker.directories.some(({ verdict }) => verdict === 'clean'));
+}
+
 /** A broker is demoted or reinstated in this image. Leaders that are demoted, or cut off from a replica that they need, are replaced if possible. */
 export function partitionsWithoutDemotedLeaders(image: ClusterImage, isActive: IsActive): PartitionChangeRecord[] {
   return changePartitions(image, isActive, ({ leader, replicas }) =>
@@ -91,7 +131,11 @@ export function partitionsAtRegistration(
   isActive: IsActive,
 ): PartitionChangeRecord[] {
   const { brokerId, directories } = registration;
-  return changePartitions(image, excluding(isActive, brokerId), (partition) => {
+  // The new run shows whether the old one has stopped cleanly, which the controller may have missed.
+  const brokers = new Map(image.brokers);
+  const before = brokers.get(brokerId);
+  if (before !== undefined) brokers.set(brokerId, { ...before, directories, fenced: true, shuttingDown: false });
+  return changePartitions({ ...image, brokers }, excluding(isActive, brokerId), (partition) => {
     const replica = partition.replicas.find((candidate) => candidate.brokerId === brokerId);
     if (replica === undefined) return undefined;
     const counted = partition.isr.includes(brokerId) || partition.elr.includes(brokerId);
@@ -232,6 +276,8 @@ export function partitionContext(image: ClusterImage, topic: string, isActive: I
     ...inSyncMinimum(image, topic),
     isActive,
     isDemoted: (id) => isDemotedIn(image, id),
+    // Only brokers write to internal topics, and they wait for the replicas.
+    isExpected: (id) => !isInternalTopic(topic) && isExpected(image.brokers.get(id)),
     lostPeersOf: (id) => image.brokers.get(id)?.demotion?.peerIds ?? [],
     rankOf: leaderRanks(image, topic),
   };

@@ -14,6 +14,9 @@
  * ELR: while the ISR is below the minimum of replicas or of zones, the high watermark does not advance. A replica that
  * leaves the ISR then still has every acknowledged record, and may lead. When the ISR reaches the minimum again, the
  * high watermark advances without those replicas, and the ELR is emptied.
+ *
+ * Only the last leader has what it acknowledged with acks=1 below the minimum. So it comes first in the ELR of a partition
+ * without a leader, and the others wait while it is expected back. The controller limits that wait.
  */
 
 import { assert, NO_LEADER, type NodeId } from '@moldau/base';
@@ -29,6 +32,8 @@ export interface PartitionContext extends InSyncMinimum {
   /** Whether the broker is registered, unfenced and not shutting down after the change. */
   readonly isActive: (brokerId: NodeId) => boolean;
   readonly isDemoted: (brokerId: NodeId) => boolean;
+  /** Whether the broker has stopped cleanly, or may be starting after such a stop. */
+  readonly isExpected: (brokerId: NodeId) => boolean;
   /** Returns the brokers at the other end of the link for which this one is demoted. */
   readonly lostPeersOf: (brokerId: NodeId) => readonly NodeId[];
   readonly rankOf: RankOf;
@@ -36,10 +41,11 @@ export interface PartitionContext extends InSyncMinimum {
 
 /**
  * `when-needed`: only if the current leader cannot continue. `better-zone`: also to a member of the ISR whose zone ranks
- * better. `preferred`: that too, and to the preferred replica, if it is in the ISR. `unclean`: when needed, and as a last
- * resort to a replica that is known to be behind, which can lose acknowledged records.
+ * better. `preferred`: that too, and to the preferred replica, if it is in the ISR. `at-once`: when needed, without waiting
+ * for the last leader. `unclean`: at once, and as a last resort to a replica that is known to be behind, which can lose
+ * acknowledged records.
  */
-export type ElectionKind = 'when-needed' | 'better-zone' | 'preferred' | 'unclean';
+export type ElectionKind = 'when-needed' | 'better-zone' | 'preferred' | 'at-once' | 'unclean';
 
 export interface PartitionChangeRequest {
   readonly election: ElectionKind;
@@ -72,6 +78,11 @@ export function changePartition(
   const violation = partitionViolation(after, context);
   if (violation !== undefined) assert(false, 'a change keeps the partition invariants', { violation, ...after });
   return toRecord(partition, after, request.moved);
+}
+
+/** Returns the leader, or the eligible replica that led last; NO_LEADER if there is neither. */
+export function lastLeaderOf({ leader, elr }: PartitionState): NodeId {
+  return leader === NO_LEADER ? (elr[0] ?? NO_LEADER) : leader;
 }
 
 /** Returns leader, ISR and ELR for this assignment. The sets are arrays, which is faster for a few brokers. */
@@ -117,7 +128,14 @@ function decide(
     reachesTooFew,
     isInStoppedUnit,
   };
-  const elected = elect(partition, request, candidates);
+  const last = lastLeaderOf(partition);
+  const mayWait = target.length === 0 && request.election !== 'at-once' && request.election !== 'unclean';
+  const isDue = (id: NodeId): boolean =>
+    isActive(id) ? partition.leader === NO_LEADER && !context.isDemoted(id) : !isOffline(id) && context.isExpected(id);
+  const elected =
+    mayWait && known.includes(last) && isDue(last)
+      ? { leader: isActive(last) ? last : NO_LEADER, unclean: false }
+      : elect(partition, request, candidates);
   // A leader elected from outside the ISR is the only member of the new ISR.
   const isr =
     elected.leader !== NO_LEADER && !target.includes(elected.leader)
@@ -125,6 +143,7 @@ function decide(
       : inOrder(partition.isr, order, target);
   const isEnough = meetsMinimum(isr, wanted.assignment, context);
   const elr = elected.unclean || isEnough ? [] : known.filter((id) => !isr.includes(id));
+  if (elected.leader === NO_LEADER) elr.sort((left, right) => Number(right === last) - Number(left === last));
   const { topicId, leaderEpoch, partitionEpoch, isRecoveringFromBucket, tailRemoval, failoverEpoch } = partition;
   const { leader } = elected;
   return {

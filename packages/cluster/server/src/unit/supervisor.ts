@@ -9,7 +9,7 @@ import { type NodeId, type Ports, present, RequestError, sleep } from '@moldau/b
 import { EXIT_CODE_STOPPED } from '@moldau/host';
 import { ConfigError } from '@moldau/settings';
 import type { NodeConfig } from '../node-config.ts';
-import { EXIT_CODE_STOP_TOO_SLOW, type StopReason, type StopRequest } from '../stop-request.ts';
+import { EXIT_CODE_STOP_FAILED, type StopReason, type StopRequest } from '../stop-request.ts';
 import { Shard } from './shard.ts';
 import type { ShardStart } from './shard-messages.ts';
 import { planShards, type ShardPlan } from './shard-plan.ts';
@@ -61,7 +61,7 @@ export class Supervisor {
     await running;
     logger.info('unit has stopped', { clean });
     const [failure] = failures;
-    if (failure === undefined) return clean ? 0 : EXIT_CODE_STOP_TOO_SLOW;
+    if (failure === undefined) return clean ? 0 : EXIT_CODE_STOP_FAILED;
     if (failure.refusal === undefined) return EXIT_CODE_STOPPED;
     throw new ConfigError(`${failure.shard.label}: ${failure.refusal}`);
   }

@@ -39,6 +39,9 @@ export function leaderRejection(
   const { leader } = partition;
   const fault = epochFault(ask.leaderEpoch, leader.leaderEpoch);
   if (fault !== undefined) return produceError(fault.code, fault.message);
+  // A stop waits until the successors have all that was acknowledged, so that must not grow.
+  if (acks === ACKS_LEADER && context.isStopping())
+    return produceError('NOT_LEADER_OR_FOLLOWER', `broker ${context.nodeId} is stopping; refresh the metadata`);
   if (acks !== ACKS_ALL || leader.hasMinIsr) return undefined;
   return produceError('NOT_ENOUGH_REPLICAS', `${isrShortage(partition)}; nothing was appended`);
 }

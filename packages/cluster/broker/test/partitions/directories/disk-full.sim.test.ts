@@ -169,6 +169,45 @@ test('full disk: the only disk without a byte left refuses writes, serves reads,
   await readAll(world, 1, topicId, 22);
 });
 
+/** Sends 100 records with acks=1 to broker 1, one every 2 ms. Returns how many are acknowledged. */
+async function sendWithAcks1(world: BrokerWorld, topicId: string): Promise<number> {
+  const producer = world.producer(1);
+  for (let batch = 0; batch < 100; batch++) {
+    producer.send(topicId, batchOf([VALUE]), { acks: 1 });
+    await world.run(2);
+  }
+  await world.until(() => producer.results.size === 100);
+  return [...producer.results.values()].filter(({ errorCode }) => errorCode === 0).length;
+}
+
+test('full disk: nothing is acknowledged while a write waits, and a stop that drops records says so', async () => {
+  const world = new BrokerWorld('dropped at the stop', { log: LOG });
+  await world.open(1);
+  const topicId = world.controller.createTopic('t', [[1]]);
+  await world.run(1500);
+  await world.producer(1).produce(topicId, [VALUE]);
+  await world.run(200);
+  leave(world, 1, 0);
+  // The first ones come before a write has failed.
+  expect(await sendWithAcks1(world, topicId)).toBeOneOf([1, 2, 3]);
+  await world.settle(world.broker(1).close());
+  expect(world.broker(1).hasLostRecords).toBe(true);
+});
+
+test('full disk: the leader does not resign to followers that lack records of acks=1', async () => {
+  const [world, topicId] = await open('equally full');
+  world.controller.turnOffDemotions();
+  leave(world, 1, 60_000);
+  for (const id of [2, 3]) leave(world, id, 40_000);
+  await world.run(3000);
+  for (const host of ['broker-2', 'broker-3']) world.network.setQuality('broker-1', host, { startMs: 100, endMs: 101 });
+  const kept = await sendWithAcks1(world, topicId);
+  expect(kept).toBeLessThan(100);
+  await world.run(3000);
+  for (const id of [1, 2, 3]) leave(world, id, Infinity);
+  await world.until(() => [1, 2, 3].every((id) => world.replica(id, topicId)?.highWatermark === kept), 5000);
+});
+
 test('full disk: a broker stops without waiting for space, and its next start waits', async () => {
   const { world, topicId, late } = await filledUp('stop and start');
   const closing = world.broker(1).close();
