@@ -1,6 +1,6 @@
 import type { ClusterId, ObjectStorage, RecordValidator } from '@moldau/base';
 import type { CoordinatorsConfig } from '@moldau/coordinators';
-import type { LogDirectoryConfig, LogObserver } from '@moldau/log';
+import type { LogDirectoryConfig, LogObserver, SpaceReserve } from '@moldau/log';
 import type { AuthenticationSettings, SaslConfig } from './access/authentication/authentication-settings.ts';
 import type { AuthorizerSettings } from './access/authorization/policy.ts';
 import type { UserCopySettings } from './access/authorization/user-copy-rights.ts';
@@ -38,6 +38,8 @@ export interface BrokerConfig extends CoordinatorsConfig {
   readonly logDirectories: readonly string[];
   /** Directory for the applied metadata, which can be fetched again. Must not lie within a data directory. */
   readonly metadataDirectory: string;
+  /** Gives space to the writes in `metadataDirectory` while its disk is full. Default: they wait. */
+  readonly metadataReserve?: SpaceReserve;
   /** `host:port`; with port 0 the system chooses a port. */
   readonly listenAddress: string;
   /** Name of the listener in contexts and logs. Default `grpc`. */

@@ -33,7 +33,10 @@ export async function start(ports: Ports, config: BrokerConfig, stop?: AbortSign
   });
   let directories: DataDirectories | undefined;
   await ports.disk.makeDirectory(config.metadataDirectory);
-  const storeWaits = new SpaceWaits({ ...ports, logger }, config.metadataDirectory, stop);
+  const storeWaits = new SpaceWaits({ ...ports, logger }, config.metadataDirectory, {
+    stop,
+    reserve: config.metadataReserve,
+  });
   const keyValues = storeWaits.store(await withAdvice(storeWaits.run(() => ports.openStore(config.metadataDirectory))));
   try {
     const store = new MetadataStore(keyValues);

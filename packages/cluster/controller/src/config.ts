@@ -1,4 +1,5 @@
 import { assert, type ClusterId, type NodeId } from '@moldau/base';
+import type { SpaceReserve } from '@moldau/log';
 import type { RaftLimits } from '@moldau/raft';
 
 /** One voter of a new quorum, from the configuration. */
@@ -14,6 +15,8 @@ export interface ControllerConfig {
   readonly rack?: string | undefined;
   /** Directory of the quorum's log. Created when missing; rejected if it belongs to another cluster or node. */
   readonly directory: string;
+  /** Gives space to the writes in `directory` while its disk is full. Default: they wait. */
+  readonly reserve?: SpaceReserve;
   /** `host:port` to listen on; port 0 lets the system choose. */
   readonly listenAddress: string;
   /**

@@ -110,6 +110,7 @@ function quorumConfig({
   nodeId,
   rack,
   directory,
+  reserve,
   clusterId,
   raftLimits,
   snapshotEntries,
@@ -118,6 +119,7 @@ function quorumConfig({
   return {
     nodeId,
     directory,
+    reserve,
     clusterId,
     rack,
     features: SUPPORTED_FEATURES,

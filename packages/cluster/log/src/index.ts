@@ -51,4 +51,5 @@ export type { RefillOutcome, RefillPart, RefillSource } from './refill/refill-ty
 export { type AbortedTransaction, abortedBy, addTouching } from './segment/aborted-transactions.ts';
 export { isAborted } from './segment/is-aborted.ts';
 export { segmentName } from './segment/segment.ts';
+export { SpaceReserve } from './space-reserve.ts';
 export { SpaceWaits } from './space-waits.ts';

@@ -131,6 +131,8 @@ export interface LogDirectoryConfig {
   readonly unwrittenBytesMax: number;
   /** Appends are rejected when they would leave less free space than this on the disk. Default 256 MiB. */
   readonly freeBytesMin: number;
+  /** Size of the file whose space goes to writes that find none. Default 0: there is no such file. */
+  readonly reserveBytes: number;
   /** Maximum number of open segments. Default 512. */
   readonly openSegmentsMax: number;
   /** Producer state expires when the producer has not appended for this long. Default 1 day. */
@@ -157,6 +159,7 @@ export const LOG_DIRECTORY_CONFIG_DEFAULT: LogDirectoryConfig = {
   journalFileBytesMax: 16 * MIB,
   unwrittenBytesMax: 256 * MIB,
   freeBytesMin: 256 * MIB,
+  reserveBytes: 0,
   openSegmentsMax: 512,
   producerExpiryMs: DAY_MS,
   strayMs: 7 * DAY_MS,

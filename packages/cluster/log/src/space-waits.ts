@@ -10,6 +10,7 @@ import {
   PureAbortController,
   sleep,
 } from '@moldau/base';
+import type { SpaceReserve } from './space-reserve.ts';
 
 // A full disk is sound, so a write that finds no space waits, and is made again with the same bytes. To its caller it is
 // only slow: nothing that depends on it is acknowledged meanwhile, and reads go on.
@@ -18,20 +19,28 @@ import {
 // the space of a write at once, so their syncs lack none.
 
 const RETRY_MS = 500;
+/** What a write first draws from the reserve. Each further attempt draws twice as much. */
+const DRAW_BYTES_MIN = 64 * 1024;
 /** With more free space than this, the cause is something else, such as a quota or a device that has promised too much. */
 const FULL_BYTES_MAX = 64 * 1024 * 1024;
 
 type WaitPorts = Pick<Ports, 'disk' | 'timers' | 'logger'>;
 
-/** Lets the writes in one directory wait while its disk is full. */
+/** Lets the writes in one directory wait while its disk is full, and its reserve is used up. */
 export class SpaceWaits {
   readonly #ports: WaitPorts;
   readonly #directory: string;
+  readonly #reserve: SpaceReserve | undefined;
   readonly #stopped = new PureAbortController();
   #count = 0;
 
-  /** @param stop has the effect of {@link stop} */
-  constructor(ports: WaitPorts, directory: string, stop?: AbortSignalLike) {
+  /** @param options.stop has the effect of {@link stop} */
+  constructor(
+    ports: WaitPorts,
+    directory: string,
+    { stop, reserve }: { readonly stop?: AbortSignalLike | undefined; readonly reserve?: SpaceReserve | undefined },
+  ) {
+    this.#reserve = reserve;
     this.#ports = ports;
     this.#directory = directory;
     if (stop?.aborted) this.stop();
@@ -40,6 +49,11 @@ export class SpaceWaits {
 
   get isWaiting(): boolean {
     return this.#count > 0;
+  }
+
+  /** Whether writes wait, or live on the reserve. */
+  get isShort(): boolean {
+    return this.isWaiting || this.#reserve?.isDrawn === true;
   }
 
   /** Lets all writes that lack space fail, now and later. */
@@ -55,18 +69,18 @@ export class SpaceWaits {
     return { ...ports, stopProcess };
   }
 
-  /** Runs a write that may be made again, until it finds space. */
-  run<T>(write: () => Promise<T>): Promise<T> {
-    return write().catch((error: unknown) => this.#again(write, error));
+  /** Runs a write that may be made again, until it finds space. @param mayWait false: it fails without a reserve */
+  run<T>(write: () => Promise<T>, mayWait = true): Promise<T> {
+    return write().catch((error: unknown) => this.#again(write, error, mayWait));
   }
 
   /** Returns the disk with writes that wait. @param mayWait whether they do so now, or fail */
   disk(mayWait: () => boolean = () => true): Disk {
     const { disk } = this.#ports;
-    const run: Run = (write) => (mayWait() ? this.run(write) : write());
+    const run: Run = (write) => this.run(write, mayWait());
     return {
       open: (path, options) => run(() => disk.open(path, options)).then((file) => waitingFile(file, run)),
-      makeDirectory: (path) => (mayWait() ? this.#makeDirectory(path) : disk.makeDirectory(path)),
+      makeDirectory: (path) => this.#makeDirectory(path, mayWait()),
       rename: (source, target) => run(() => disk.rename(source, target)),
       lock: (path, options) => run(() => disk.lock(path, options)),
       list: (path) => disk.list(path),
@@ -107,7 +121,21 @@ export class SpaceWaits {
     };
   }
 
-  async #again<T>(write: () => Promise<T>, first: unknown): Promise<T> {
+  async #again<T>(write: () => Promise<T>, first: unknown, mayWait: boolean): Promise<T> {
+    let error = first;
+    for (let bytes = DRAW_BYTES_MIN; isFullDisk(error) && this.#reserve !== undefined; bytes *= 2) {
+      if (!(await this.#reserve.draw(bytes))) break;
+      try {
+        return await write();
+      } catch (next) {
+        error = next;
+      }
+    }
+    if (!mayWait) throw error;
+    return await this.#whenFree(write, error);
+  }
+
+  async #whenFree<T>(write: () => Promise<T>, first: unknown): Promise<T> {
     const { logger, timers } = this.#ports;
     const path = this.#directory;
     let error = first;
@@ -144,7 +172,7 @@ export class SpaceWaits {
   }
 
   /** Making a directory includes the syncs of its new names. */
-  async #makeDirectory(path: string): Promise<void> {
+  async #makeDirectory(path: string, mayWait: boolean): Promise<void> {
     const { disk } = this.#ports;
     try {
       await disk.makeDirectory(path);
@@ -155,7 +183,7 @@ export class SpaceWaits {
           (listing: unknown) => !isMissing(listing),
         );
       if (!isFullDisk(error) || (await isMade())) throw error;
-      await this.#again(() => disk.makeDirectory(path), error);
+      await this.#again(() => disk.makeDirectory(path), error, mayWait);
       // A failed attempt may have made a parent, whose name the last one has not synced.
       await disk.syncDirectory(this.#directory);
     }

@@ -96,6 +96,7 @@ export interface TopicCounters {
 
 interface DataDirectory {
   readonly path: string;
+  readonly isWaitingForSpace: boolean;
   /** Returns the space of the disk, if it is known. `roomBytes` can be written before records are rejected. */
   space(): (DiskSpace & { readonly roomBytes: number }) | undefined;
   logs(): Iterable<{

@@ -1,6 +1,11 @@
 import type { Ports } from '@moldau/base';
 import type { SpaceWaits } from '@moldau/log';
 
+/** The reserve of `metadata.log.dir`. The store may have to write 4 MiB when it opens. */
+export const METADATA_RESERVE_BYTES: number = 8 * 1024 * 1024;
+/** The reserve of each data directory: as much as a checkpoint usually copies from the journal. */
+export const LOG_RESERVE_BYTES: number = 32 * 1024 * 1024;
+
 /** More than the locks and first files of a start take. */
 const TEST_BYTES = 256 * 1024;
 

@@ -88,7 +88,7 @@ export function brokerConfig(config: NodeConfig, ports: SaslPorts): BrokerConfig
     keepsTimeline: true,
     seriesStepMs: settings.integer('series.step.ms'),
     log: {
-      // The reserve is for writes that are under way, and all shards of a unit write to the same disks.
+      // This space is for writes that are under way, and all shards of a unit write to the same disks.
       freeBytesMin: LOG_DIRECTORY_CONFIG_DEFAULT.freeBytesMin * (config.shards === 'auto' ? 1 : config.shards),
       usesDirectIo: settings.flag('log.direct.io.enable'),
       scrubMs: settings.integer('log.scrub.interval.ms'),

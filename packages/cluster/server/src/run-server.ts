@@ -29,7 +29,7 @@ import {
 } from '@moldau/host';
 import { GrpcRpc } from '@moldau/host/grpc';
 import { PLATFORM, type StopSignal } from '@moldau/host/platform';
-import { SpaceWaits } from '@moldau/log';
+import { SpaceReserve, SpaceWaits } from '@moldau/log';
 import { MetadataError } from '@moldau/metadata';
 import { ConfigError } from '@moldau/settings';
 import { type AdminSubject, startAdminServer } from './admin/admin-server.ts';
@@ -40,7 +40,7 @@ import { versionsText } from './admin/versions.ts';
 import { closeInTime, freeAdminPort, startsUnlessHanging } from './bounded-stop.ts';
 import { overruledDefaults } from './cluster-defaults.ts';
 import { planDescriptors, reviewDescriptors } from './descriptor-plan.ts';
-import { awaitSpace } from './full-disk.ts';
+import { awaitSpace, METADATA_RESERVE_BYTES } from './full-disk.ts';
 import {
   allocateAllYoung,
   collectByAllMemory,
@@ -240,6 +240,7 @@ async function runNode(
   const open = new OpenNode(config.roles.size);
   open.tls = tls;
   const latch = new InSyncLatch(ports, open, config.settings.integer('health.in.sync.timeout.ms'));
+  const reserve = new SpaceReserve(ports, config.nodeDir, METADATA_RESERVE_BYTES);
   const stopped = new AbortController();
   stop.requested.then(() => stopped.abort()).catch(stopProcess);
   try {
@@ -261,10 +262,10 @@ async function runNode(
       : await startAdminServer(config.listeners.admin.listen, subject);
     process.on('exit', atExit);
     const { openSegmentsMax } = descriptors;
-    const waits = new SpaceWaits(ports, config.nodeDir, stopped.signal);
+    const waits = new SpaceWaits(ports, config.nodeDir, { stop: stopped.signal, reserve });
     open.spaceWaits = waits;
     const starting = awaitSpace(ports, config.nodeDir, waits)
-      .then(() => startRoles(config, ports, open.roles, { stop: stopped.signal, openSegmentsMax }))
+      .then(() => startRoles(config, ports, open.roles, { stop: stopped.signal, reserve, openSegmentsMax }))
       .then(() => waits.run(() => announce(config, open, logger, supervisor)));
     if (!(await startsUnlessHanging(stopping, starting, stop.requested))) {
       await freeAdminPort(open);
@@ -277,6 +278,7 @@ async function runNode(
     logger.info(isFullDisk(error) ? 'stopped before its disk had space' : 'stopped before it had found the cluster');
     return 0;
   }
+  reserve.keep({ onError: stopProcess });
   // A killed node would not write the compile cache at its exit, and its next start would compile everything again.
   module.flushCompileCache();
   const comparing = warnOfOverruledDefaults(config, open, logger, stopped.signal);
@@ -284,6 +286,8 @@ async function runNode(
   const reason = await stop.requested;
   await Promise.all([comparing, latching]);
   logger.info('stopping', { reason });
+  // The stop does not wait for this, because the disk may hang.
+  reserve.close().catch(stopProcess);
   const clean = await closeInTime(stopping, open, reason);
   if (clean) process.off('exit', atExit);
   logger.info('stopped', { clean });

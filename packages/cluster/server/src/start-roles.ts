@@ -1,6 +1,8 @@
 import type { Ports } from '@moldau/base';
+import type { SpaceReserve } from '@moldau/log';
 import { ConfigError } from '@moldau/settings';
 import { idleAuthorizerSettings } from './authorizer-settings.ts';
+import { LOG_RESERVE_BYTES } from './full-disk.ts';
 import type { NodeConfig } from './node-config.ts';
 import { brokerConfig, controllerConfig } from './roles.ts';
 import type { RunningRole } from './running-role.ts';
@@ -14,11 +16,15 @@ export async function startRoles(
   config: NodeConfig,
   ports: Ports,
   running: RunningRole[],
-  { stop, openSegmentsMax }: { readonly stop: AbortSignal; readonly openSegmentsMax: number },
+  {
+    stop,
+    reserve,
+    openSegmentsMax,
+  }: { readonly stop: AbortSignal; readonly reserve: SpaceReserve; readonly openSegmentsMax: number },
 ): Promise<void> {
   if (config.roles.has('controller')) {
     const { QuorumDirectoryError, start } = await import('@moldau/controller');
-    running.push(await rejectedAsConfig(start(ports, controllerConfig(config)), QuorumDirectoryError));
+    running.push(await rejectedAsConfig(start(ports, { ...controllerConfig(config), reserve }), QuorumDirectoryError));
   }
   if (config.roles.has('broker')) {
     const ignored = idleAuthorizerSettings(config.settings);
@@ -31,7 +37,12 @@ export async function startRoles(
     ]);
     const opened = config.storage && (await openStorage(config.storage, ports));
     const given = brokerConfig(config, ports);
-    const ofBroker = { ...given, log: { ...given.log, openSegmentsMax }, objectStorage: opened?.storage };
+    const ofBroker = {
+      ...given,
+      metadataReserve: reserve,
+      log: { ...given.log, openSegmentsMax, reserveBytes: LOG_RESERVE_BYTES },
+      objectStorage: opened?.storage,
+    };
     const starting = startDespiteDamagedMetadata(ports, config, () => start(ports, ofBroker, stop));
     const broker = await rejectedAsConfig(starting, DirectoryRejectedError);
     running.push(broker);

@@ -59,6 +59,8 @@ export class BrokerWorld {
   expectsOutages = false;
   /** Returns the object storage of a starting broker. */
   storageOf: (ports: Ports, id: number) => BrokerConfig['objectStorage'] = () => undefined;
+  /** Returns the part of a starting broker's config that needs its ports. */
+  configOf: (ports: Ports) => Partial<BrokerConfig> = () => ({});
   readonly #random: SimRandom;
   readonly #nodes = new Map<number, Node>();
   readonly #config: Partial<BrokerConfig>;
@@ -104,6 +106,7 @@ export class BrokerWorld {
           kafka: { listeners: [{ name: 'KAFKA', listenAddress: kafkaAddress(id) }], limits: this.#kafka },
         }),
         objectStorage: this.storageOf(ports, id),
+        ...this.configOf(ports),
         ...this.#config,
         ...config,
       }),

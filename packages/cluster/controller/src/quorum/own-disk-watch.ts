@@ -47,17 +47,14 @@ export function ownDiskProblems(
   ];
 }
 
-/** Returns the problem of a voter whose write waits for space. */
-export function fullDiskProblem({
-  nodeId,
-  directory,
-}: {
-  readonly nodeId: NodeId;
-  readonly directory: string;
-}): ClusterProblem {
+/** Returns the problem of a voter whose disk has no space left. */
+export function fullDiskProblem(
+  { nodeId, directory }: { readonly nodeId: NodeId; readonly directory: string },
+  isWaiting: boolean,
+): ClusterProblem {
   return problemOf('voter-stalled', {
     summary: `the disk of controller ${nodeId} is full`,
-    cause: `writes to ${directory} wait for space`,
+    cause: `writes to ${directory} ${isWaiting ? 'wait for space' : 'use up a small reserve'}`,
     nextStep: FULL_DISK_STEP,
     nodeIds: [nodeId],
   });

@@ -11,7 +11,7 @@ import {
   type RpcHandler,
   randomUuid,
 } from '@moldau/base';
-import { SpaceWaits } from '@moldau/log';
+import { type SpaceReserve, SpaceWaits } from '@moldau/log';
 import { PATIENCE_MS_MAX, VOTER_SILENT_MS } from '@moldau/metadata';
 import type { FeatureRange, QuorumMessage } from '@moldau/proto';
 import {
@@ -62,6 +62,8 @@ export interface RaftQuorumConfig {
   readonly features: readonly FeatureRange[];
   /** The zone of the node, if it names one. */
   readonly rack?: string | undefined;
+  /** Gives space to the writes while the disk is full. Default: they wait. */
+  readonly reserve?: SpaceReserve | undefined;
   readonly limits?: Partial<RaftLimits>;
   /** Approximate size of a log file. The log is trimmed by whole files. Default 16 MiB. */
   readonly logFileBytes?: number;
@@ -181,7 +183,7 @@ export class RaftQuorumNode implements QuorumNode {
   static async open(ports: QuorumPorts, config: RaftQuorumConfig, listener: QuorumListener): Promise<RaftQuorumNode> {
     const { nodeId, clusterId, logFileBytes } = config;
     const directory = `${config.directory}/quorum`;
-    const waits = new SpaceWaits(ports, directory);
+    const waits = new SpaceWaits(ports, directory, { reserve: config.reserve });
     const { snapshot, ...disk } = await QuorumStorage.open(
       { ...ports, disk: waits.disk() },
       { directory, nodeId, clusterId, logFileBytes },
@@ -222,7 +224,7 @@ export class RaftQuorumNode implements QuorumNode {
   get problems(): QuorumNode['problems'] {
     const { waitedMs } = this.#storageQueue;
     const { patienceMs } = this.#listener;
-    if (this.#spaceWaits.isWaiting) return [fullDiskProblem(this.#config)];
+    if (this.#spaceWaits.isShort) return [fullDiskProblem(this.#config, this.#spaceWaits.isWaiting)];
     return ownDiskProblems(this.#config, { waitedMs, patienceMs, wallMs: this.#ports.clock.wallMs() });
   }
 

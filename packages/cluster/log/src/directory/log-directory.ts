@@ -24,6 +24,7 @@ import { StateFiles } from '../partition/state-files.ts';
 import { replaceRedundantFile } from '../redundant-file.ts';
 import type { RefillOutcome, RefillSource } from '../refill/refill-types.ts';
 import { SegmentStore } from '../segment/segment-store.ts';
+import { SpaceReserve } from '../space-reserve.ts';
 import { SpaceWaits } from '../space-waits.ts';
 import { CHECKPOINT_FILE_NAME, encodeCheckpoint, NO_SHARED_FILE } from './checkpoint-file.ts';
 import { Checkpointer } from './checkpointer.ts';
@@ -48,11 +49,6 @@ import { type DirectoryVerdict, UnreportedVerdict, worseVerdict } from './verdic
 
 /** The limit for the numbers that a data directory gives to its logs. The checkpoint stores the next one in 32 bits. */
 const LOG_NUMBER_END = 2 ** 32 - 1;
-
-/**
- * How often unneeded batches in the journal and in the shared file of small logs are deleted. A checkpoint runs at
- * least this often too.
- */
 
 const COPIED_ANEW = 'the replica is being copied anew from its leader; move it when it is in sync again';
 
@@ -90,6 +86,7 @@ export class LogDirectory {
   readonly #core: DirectoryCore;
   readonly #lock: DiskLock;
   readonly #waits: SpaceWaits;
+  readonly #reserve: SpaceReserve | undefined;
   readonly #checkpoints: Checkpointer;
   readonly #scrubber: Scrubber;
   readonly #cleaner: Cleaner;
@@ -110,7 +107,8 @@ export class LogDirectory {
   #isClosing = false;
   #isClosed = false;
 
-  private constructor(core: DirectoryCore, lock: DiskLock, waits: SpaceWaits, opened: Opened) {
+  private constructor(core: DirectoryCore, lock: DiskLock, { waits, reserve }: FullDiskParts, opened: Opened) {
+    this.#reserve = reserve;
     this.#waits = waits;
     this.#core = core;
     this.#lock = lock;
@@ -145,7 +143,12 @@ export class LogDirectory {
     if (options.mustExist === true) await checkSetUp(ports.disk, options.path);
     await ports.disk.makeDirectory(options.path);
     const opening: { isDone: boolean; failure?: DiskError } = { isDone: false };
-    const lock = await ports.disk.lock(options.path, {
+    const { reserveBytes } = options.config;
+    const reserve = reserveBytes > 0 ? new SpaceReserve(ports, options.path, reserveBytes) : undefined;
+    const waits = new SpaceWaits(ports, options.path, { reserve });
+    // A directory that cannot be opened is tried again later, and must not keep the broker's other ones waiting.
+    const disk = waits.disk(() => opening.isDone);
+    const lock = await disk.lock(options.path, {
       isPrivate: true,
       usesDirectIo: options.config.usesDirectIo,
       onRemovalFailed: (err) => {
@@ -155,9 +158,6 @@ export class LogDirectory {
         else opening.failure = err;
       },
     });
-    const waits = new SpaceWaits(ports, options.path);
-    // A directory that cannot be opened is tried again later, and must not keep the broker's other ones waiting.
-    const disk = waits.disk(() => opening.isDone);
     const core = new DirectoryCore(
       { ...ports, disk },
       { ...options, directIoBlockBytes: lock.directIoBlockBytes, waits },
@@ -165,10 +165,11 @@ export class LogDirectory {
     );
     try {
       const opened = await openLocked(core, options);
-      const directory = new LogDirectory(core, lock, waits, opened);
+      const directory = new LogDirectory(core, lock, { waits, reserve }, opened);
       await directory.#start(opened.recovered);
       if (opening.failure !== undefined) throw opening.failure;
       opening.isDone = true;
+      reserve?.keep({ onLack: () => core.space.exhaust(), onError: (error) => core.report(error) });
       const { path, directoryId, verdict } = directory;
       core.observer?.opened({ path, directoryId, verdict, logs: () => opened.logs.values() });
       return directory;
@@ -183,6 +184,11 @@ export class LogDirectory {
   /** Whether flushes wait for a new file of the journal, and not for space. */
   get isRollingJournal(): boolean {
     return this.#core.frames.isRolling && !this.#waits.isWaiting;
+  }
+
+  /** Whether writes wait for space. Deletions and retention then wait too. */
+  get isWaitingForSpace(): boolean {
+    return this.#waits.isWaiting;
   }
 
   /** Whether the controller knows the {@link verdict}: what this start found out about the last run. */
@@ -542,6 +548,7 @@ export class LogDirectory {
     await this.#checkpoints.stop();
     for (const log of [...this.#logs.values(), ...this.#copies.logs]) log.close();
     await this.#core.closeFiles();
+    if (this.#reserve !== undefined) await this.#reserve.close();
     await this.#lock.release();
   }
 
@@ -619,6 +626,11 @@ const NEW_LOG = {
   aborted: [],
   abortedEnd: 0,
 } as const;
+
+interface FullDiskParts {
+  readonly waits: SpaceWaits;
+  readonly reserve: SpaceReserve | undefined;
+}
 
 interface Opened {
   readonly meta: DirectoryMeta;

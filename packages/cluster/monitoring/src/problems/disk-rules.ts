@@ -25,6 +25,8 @@ const LOGS_SHARE_MIN = 0.1;
 const RATE_STEPS = 30;
 const NEXT_STEP =
   'shorten the retention of large topics with `moldau topic config set`, enlarge the disk, or move replicas to other brokers with `moldau reassign apply`';
+const WAITING_STEP =
+  'delete other files on that disk, or enlarge it. Until then, retention and deleted topics free nothing';
 
 /** One sample of a data directory: the space of its disk, and the size of its topics. */
 export interface DiskFacts {
@@ -36,6 +38,8 @@ export interface DiskFacts {
   readonly totalBytes: number;
   /** Bytes that can be written before records are rejected. */
   readonly roomBytes: number;
+  /** Whether not even the writes that free space find any. */
+  readonly isWaitingForSpace: boolean;
   readonly topics: ReadonlyMap<string, TopicOnDisk>;
 }
 
@@ -88,7 +92,11 @@ export class DiskRules {
       ...aboutBroker(nodeId),
       summary: `the disk of broker ${nodeId} ${isFull ? 'is full, and takes no more records' : state}`,
       cause: `${filler}; ${bytesText(freeBytes)} of ${bytesText(totalBytes)} are free at ${path}`,
-      nextStep: top ? NEXT_STEP : 'find what else writes to the disk, or enlarge it',
+      nextStep: facts.isWaitingForSpace
+        ? WAITING_STEP
+        : top
+          ? NEXT_STEP
+          : 'find what else writes to the disk, or enlarge it',
       topics: top ? [{ topic: top.topic, partitions: top.partitions }] : [],
       isWarning: !isFull,
       sinceMs,

@@ -223,6 +223,7 @@ export class OwnFindings {
       const rules = before.get(path) ?? new DiskRules();
       rules.step({
         ...space,
+        isWaitingForSpace: directory.isWaitingForSpace,
         nodeId: broker.nodeId,
         path,
         wallMs: ports.clock.wallMs(),

@@ -156,6 +156,7 @@ test.each<[string, (step: number) => [number, number], Partial<TopicOnDisk['conf
       wallMs: NOW_MS,
       freeBytes,
       roomBytes: freeBytes,
+      isWaitingForSpace: false,
       totalBytes: 10_000 * MIB,
       topics,
     });
@@ -171,7 +172,7 @@ test('disk rules: the copy of a reassignment makes no trend, and hides none', ()
       const bytes = at * (30 + producedMib) * MIB;
       const freeBytes = 7_000 * MIB - bytes;
       const topics = new Map([['logs', { bytes, copiedBytes: at && 30 * MIB, partitions: [0], config }]]);
-      const space = { freeBytes, roomBytes: freeBytes, totalBytes: 10_000 * MIB };
+      const space = { freeBytes, roomBytes: freeBytes, totalBytes: 10_000 * MIB, isWaitingForSpace: false };
       rules.step({ ...STEPS, ...space, nodeId: 1, path: '/d', wallMs: NOW_MS, topics });
     }
     return told(rules.problem ? [rules.problem] : []);

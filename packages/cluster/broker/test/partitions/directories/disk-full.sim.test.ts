@@ -1,4 +1,5 @@
 import { errorNumber } from '@moldau/base';
+import { SpaceReserve } from '@moldau/log';
 import { partitionOf } from '@moldau/metadata';
 import { ApiService, type ClusterProblem, DescribeProblemsRequest } from '@moldau/proto';
 import { expect, test } from 'vitest';
@@ -156,6 +157,7 @@ test('full disk: the only disk without a byte left refuses writes, serves reads,
     'the disk of broker 1 is full, and takes no more records',
     'the disk with the metadata of broker 1 is full',
   ]);
+  for (const { nextStep } of problems) expect(nextStep).not.toContain('shorten the retention');
   leave(world, 1, Infinity);
   await world.run(2000);
   expect(late()).toBe(0);
@@ -219,6 +221,67 @@ test('full disk: a broker stops without waiting for space, and its next start wa
   await world.startBroker(1);
   await world.until(() => world.replica(1, topicId)?.serves === true);
   expect(world.replica(1, topicId)?.flushedEnd).toBeGreaterThanOrEqual(20);
+});
+
+const RESERVE_BYTES = 2_000_000;
+
+function bytesAt(world: BrokerWorld, pathPart: string): number {
+  const files = world.node(1).disk.files();
+  return files.reduce((sum, { path, size }) => sum + (path.includes(pathPart) ? size : 0), 0);
+}
+
+/** Like {@link filledUp}, with reserves, and with a program that takes all free space ten times a second. */
+async function keptFull(seed: string): Promise<{ world: BrokerWorld; topicId: string; stopFilling: () => void }> {
+  const log = { ...LOG, freeBytesMin: 3 * RESERVE_BYTES, reserveBytes: RESERVE_BYTES };
+  const world = new BrokerWorld(seed, { log, keepsTimeline: true, seriesStepMs: 10_000, retentionCheckMs: 1000 });
+  world.configOf = (ports) => {
+    const metadataReserve = new SpaceReserve(ports, '/data', RESERVE_BYTES);
+    ports.timers.after(100, () => metadataReserve.keep({ onError: ports.stopProcess }));
+    return { metadataReserve };
+  };
+  await world.open(1);
+  const topicId = world.controller.createTopic('t', [[1]], { 'retention.ms': '-1' });
+  await world.until(() => world.replica(1, topicId)?.serves === true);
+  const producer = world.producer(1);
+  for (let batch = 0; batch < 20; batch++) await producer.produce(topicId, [VALUE]);
+  await world.run(1000);
+  expect(bytesAt(world, '/reserve')).toBe(2 * RESERVE_BYTES);
+  const takeAll = (): void => {
+    leave(world, 1, 0);
+    timer = world.client.timers.after(100, takeAll);
+  };
+  let timer = world.client.timers.after(100, takeAll);
+  leave(world, 1, 0);
+  producer.send(topicId, batchOf([VALUE]));
+  await world.run(20_000);
+  return { world, topicId, stopFilling: () => timer.cancel() };
+}
+
+test.for(['retention', 'a deletion'])('full disk: %s frees space while another program takes all', async (way) => {
+  const { world, topicId, stopFilling } = await keptFull(way);
+  expect(await world.producer(1).produce(topicId, [VALUE])).toMatchObject({ errorCode: STORAGE_ERROR });
+  expect(bytesAt(world, topicId)).toBeGreaterThan(20 * VALUE.length);
+  if (way === 'retention') world.controller.setConfig('t', 'retention.ms', '1');
+  else world.controller.commit([{ record: { kind: 'removeTopic', value: { topicId } } }]);
+  await world.until(() => bytesAt(world, topicId) < VALUE.length, 10_000);
+  expect((await problemsOf(world)).map(({ summary }) => summary)).toContain(
+    'the disk with the metadata of broker 1 is full',
+  );
+  stopFilling();
+  leave(world, 1, Infinity);
+  await world.run(20_000);
+  expect([bytesAt(world, '/reserve'), await problemsOf(world)]).toEqual([2 * RESERVE_BYTES, []]);
+});
+
+test.for(['stop', 'crash'])('full disk: a start after a %s serves reads without a byte left', async (end) => {
+  const { world, topicId } = await keptFull(end);
+  if (end === 'stop') await world.settle(world.broker(1).close());
+  world.kill(1);
+  await world.run(6000);
+  await world.startBroker(1);
+  await world.until(() => world.replica(1, topicId)?.serves === true);
+  await readAll(world, 1, topicId, 21);
+  expect(await world.producer(1).produce(topicId, [VALUE])).toMatchObject({ errorCode: STORAGE_ERROR });
 });
 
 test.for(['at a start', 'in a sync'])(
