@@ -46,6 +46,7 @@ function step(image: ClusterImage): ReplicaStep {
     times: new Absences({ nowMs: () => 0, wallMs: () => 0 }),
     factors: new Map(),
     usedPercents: new Map(),
+    fullSinceMs: new Map(),
     reports: new Map(),
     leftMs: new Map(),
   };

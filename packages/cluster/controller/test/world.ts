@@ -314,6 +314,7 @@ export class TestBroker {
         stalls: undefined,
         unanswered: false,
         diskUsedPercent: 0,
+        fullDirectoryIds: [],
         internalFactors: [],
         heapBytes: this.heapBytes,
         space: undefined,

@@ -60,7 +60,15 @@ const FINAL_CODES: readonly ErrorCode[] = ['INCONSISTENT_CLUSTER_ID', 'UNSUPPORT
 
 type BrokerStatus = Pick<
   HeartbeatRequest,
-  'appliedOffset' | 'ready' | 'patienceMs' | 'stalls' | 'diskUsedPercent' | 'space' | 'internalFactors' | 'heapBytes'
+  | 'appliedOffset'
+  | 'ready'
+  | 'patienceMs'
+  | 'stalls'
+  | 'diskUsedPercent'
+  | 'fullDirectoryIds'
+  | 'space'
+  | 'internalFactors'
+  | 'heapBytes'
 >;
 
 export interface RegistrationFacts {

@@ -23,14 +23,15 @@ export class SpaceReporter {
   }
 
   /** Returns the fields of the next heartbeat. It waits for no disk. */
-  next(): Pick<HeartbeatRequest, 'diskUsedPercent' | 'space'> {
+  next(): Pick<HeartbeatRequest, 'diskUsedPercent' | 'fullDirectoryIds' | 'space'> {
     const { online, offline } = this.#directories;
     const shares = online.map(({ lastSpace: last }) => (last?.totalBytes ? 1 - last.freeBytes / last.totalBytes : 0));
     const space = this.#isRequested
       ? { directories: online.map((each) => this.#describe(each)), impaired: offline.length > 0 }
       : undefined;
     this.#isRequested = false;
-    return { diskUsedPercent: Math.ceil(100 * Math.max(0, ...shares)), space };
+    const fullDirectoryIds = online.filter(({ isFull }) => isFull).map(({ directoryId }) => directoryId);
+    return { diskUsedPercent: Math.ceil(100 * Math.max(0, ...shares)), fullDirectoryIds, space };
   }
 
   #describe(directory: LogDirectory): DirectorySpace {

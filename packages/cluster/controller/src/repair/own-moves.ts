@@ -86,11 +86,13 @@ function whyCancel(facts: RepairFacts, state: PartitionState, added: readonly Ad
   const patienceMs = Math.min(facts.config.delayMs, TARGET_AWAY_MS_MAX);
   const { unhealthyIds } = facts.targetOf(state);
   const isRebuild = added.some(({ reason }) => reason === 'rebuild');
-  // A rebuild adds a copy even if it cannot end. Any other move would only stand in the way of one.
-  const away = (isRebuild ? added : targetReplicas(state)).find(
+  // A rebuild adds a copy even if it cannot end. Any other move that cannot end would only stand in the way of one.
+  const awaited = targetReplicas(state).filter(({ brokerId }) => !state.isr.includes(brokerId));
+  const away = (isRebuild ? added : awaited).find(
     (replica) => unhealthyIds.includes(replica.brokerId) && facts.hasCome(facts.awaySinceMs(replica) + patienceMs),
   );
-  if (away !== undefined) return `the move needs broker ${away.brokerId}, which is away, is demoted or has lost a disk`;
+  if (away !== undefined)
+    return `the move needs broker ${away.brokerId}, which is away, is demoted or lacks a working disk`;
   const behind = added.filter(({ brokerId }) => !state.isr.includes(brokerId));
   const cordoned = behind.find(({ brokerId }) => isCordoned(facts.image, brokerId));
   if (cordoned !== undefined) return `broker ${cordoned.brokerId} was cordoned`;

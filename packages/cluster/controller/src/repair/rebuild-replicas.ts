@@ -26,7 +26,9 @@ function rebuild(plan: RepairPlan, state: PartitionState, replica: ReplicaState,
   const dueMs = Math.max(facts.lostAtMs(replica), facts.config.pausedUntilMs);
   if (facts.hasCome(dueMs) && !facts.isAboutToStop(fromId)) {
     const found = obstacle ?? plan.place(task, state, { fromId });
-    if (found !== undefined) plan.held(task, state, found);
+    // `disk-filling` says what to do about a full disk that no broker can stand in for.
+    const isExplained = found === 'no-broker' && facts.fullSinceMs(replica) !== undefined;
+    if (found !== undefined && !isExplained) plan.held(task, state, found);
   } else if (!obstacle && plan.targets.exist({ state, reason: 'rebuild', brokerIds: targetIdsOf(state), fromId }))
     plan.planned(task, state, facts.hasCome(dueMs) ? 'when the reservation of its stop has ended' : dueMs);
 }

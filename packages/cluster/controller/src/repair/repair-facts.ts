@@ -1,8 +1,9 @@
-import { type NodeId, present } from '@moldau/base';
+import { type DirectoryId, type NodeId, present } from '@moldau/base';
 import {
   type ClusterImage,
   type Gap,
   isActive,
+  isServing,
   OFFLINE_DIRECTORY,
   type PartitionState,
   type PartitionTarget,
@@ -32,6 +33,8 @@ export interface StepInput extends RepairTurn {
   readonly reports: ReadonlyMap<NodeId, SpaceReport>;
   /** When this controller last saw a replica leave each broker, in Unix ms. */
   readonly leftMs: ReadonlyMap<NodeId, number>;
+  /** Since when this controller knows each full data directory to be so, in Unix ms. */
+  readonly fullSinceMs: ReadonlyMap<DirectoryId, number>;
 }
 
 /** A partition that differs from its target. */
@@ -58,7 +61,7 @@ export class RepairFacts {
     this.input = input;
     this.image = input.image;
     this.config = input.config;
-    this.targetOf = partitionTargets(input.image, input.factors);
+    this.targetOf = partitionTargets(input.image, input.factors, new Set(input.fullSinceMs.keys()));
     this.partitions = [...input.image.topics.values()].flatMap(({ partitions }) => partitions);
     for (const { replicas, removingReplicas } of this.partitions)
       for (const { brokerId: id } of replicas)
@@ -104,9 +107,17 @@ export class RepairFacts {
     return reservation !== undefined && reservation.brokerEpoch === this.image.brokers.get(brokerId)?.brokerEpoch;
   }
 
+  /** Returns since when the disk of a replica is full, if its broker is otherwise well. */
+  fullSinceMs({ brokerId, directoryId }: ReplicaState): number | undefined {
+    return isServing(this.image.brokers.get(brokerId)) ? this.input.fullSinceMs.get(directoryId) : undefined;
+  }
+
   /** Returns since when a replica is unhealthy. */
-  awaySinceMs({ brokerId, directoryId }: ReplicaState): number {
+  awaySinceMs(replica: ReplicaState): number {
+    const { brokerId, directoryId } = replica;
     const { times } = this.input;
+    const fullSinceMs = this.fullSinceMs(replica);
+    if (fullSinceMs !== undefined) return fullSinceMs;
     return this.runs(brokerId) && directoryId === OFFLINE_DIRECTORY
       ? times.directoryLostMs(brokerId)
       : times.awayMs(brokerId);

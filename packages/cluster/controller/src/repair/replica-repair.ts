@@ -68,6 +68,8 @@ export class ReplicaRepair implements RepairPart {
 
   end(): void {
     this.#cluster.space.isWanted = false;
+    // A disk may get space and fill again while this controller hears no heartbeats.
+    this.#cluster.space.fullSinceMs.clear();
     this.#last = undefined;
     this.#progress = undefined;
   }
@@ -84,8 +86,11 @@ export class ReplicaRepair implements RepairPart {
     const { context, space, times } = this.#cluster;
     const { clock, logger } = this.#ports;
     const [nowMs, reports] = [clock.nowMs(), space.current()];
-    const leftMs = new Map([...this.#leftMs].map(([id, atMs]) => [id, turn.wallMs - (nowMs - atMs)]));
-    const input = { ...turn, times, reports, usedPercents: space.usedPercents, leftMs };
+    const inWallTime = <Key>(moments: Iterable<readonly [Key, number]>): Map<Key, number> =>
+      new Map([...moments].map(([key, atMs]) => [key, turn.wallMs - (nowMs - atMs)]));
+    const leftMs = inWallTime(this.#leftMs);
+    const fullSinceMs = inWallTime([...space.fullSinceMs.values()].flatMap((each) => [...each]));
+    const input = { ...turn, times, reports, usedPercents: space.usedPercents, leftMs, fullSinceMs };
     const step = replicaStep(input, context);
     if (!space.isWanted) this.#askedMs = nowMs;
     space.isWanted = step.needsSpace;

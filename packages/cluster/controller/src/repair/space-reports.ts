@@ -1,4 +1,4 @@
-import type { Clock, NodeId } from '@moldau/base';
+import type { Clock, DirectoryId, NodeId } from '@moldau/base';
 import type { HeartbeatRequest, SpaceReport } from '@moldau/proto';
 
 /** A report is renewed after this time, plus some for each replica in it: after 30 s with 100,000. */
@@ -14,6 +14,8 @@ export class SpaceReports {
   version = 0;
   /** How full the fullest disk of each broker is. */
   readonly usedPercents: Map<NodeId, number> = new Map();
+  /** Since when this controller hears that each data directory of a broker is full, by the monotonic clock. */
+  readonly fullSinceMs: Map<NodeId, ReadonlyMap<DirectoryId, number>> = new Map();
   /** The heap limit of each broker that tells it. */
   readonly heapBytes: Map<NodeId, number> = new Map();
   readonly #clock: Clock;
@@ -23,7 +25,8 @@ export class SpaceReports {
     this.#clock = clock;
   }
 
-  heard({ brokerId, diskUsedPercent, heapBytes, space: report }: HeartbeatRequest): void {
+  heard({ brokerId, diskUsedPercent, fullDirectoryIds, heapBytes, space: report }: HeartbeatRequest): void {
+    this.#heardFull(brokerId, fullDirectoryIds);
     if (heapBytes > 0) this.heapBytes.set(brokerId, heapBytes);
     if (report !== undefined || this.usedPercents.get(brokerId) !== diskUsedPercent) this.version++;
     this.usedPercents.set(brokerId, diskUsedPercent);
@@ -43,5 +46,12 @@ export class SpaceReports {
     for (const [brokerId, { renewMs }] of this.#reports)
       if (renewMs + OVERDUE_MS_MAX < this.#clock.nowMs()) this.#reports.delete(brokerId);
     return new Map([...this.#reports].map(([brokerId, { report }]) => [brokerId, report]));
+  }
+
+  #heardFull(brokerId: NodeId, ids: readonly DirectoryId[]): void {
+    const before = this.fullSinceMs.get(brokerId);
+    if (ids.length === (before?.size ?? 0) && ids.every((id) => before?.has(id))) return;
+    this.version++;
+    this.fullSinceMs.set(brokerId, new Map(ids.map((id) => [id, before?.get(id) ?? this.#clock.nowMs()])));
   }
 }

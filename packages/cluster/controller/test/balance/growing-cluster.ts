@@ -1,5 +1,5 @@
 import { type NodeId, type Ports, present } from '@moldau/base';
-import { type Broker, start as startBroker } from '@moldau/broker';
+import { type Broker, type BrokerConfig, start as startBroker } from '@moldau/broker';
 import { type Admin, Client } from '@moldau/client';
 import { allPartitions, type ClusterImage, EMPTY_IMAGE, isActive, type PartitionState } from '@moldau/metadata';
 import { brokerAddress, brokerHost, CONTROLLER_IDS, controllerAddress, controllerHost, Machine } from '@moldau/sim';
@@ -14,8 +14,10 @@ export class GrowingCluster {
   readonly #parts: ConstructorParameters<typeof Machine>[0];
   readonly #client: Machine<Client>;
   readonly #crashes: string[] = [];
+  readonly #brokerConfig: Partial<BrokerConfig>;
 
-  constructor(seed: string) {
+  constructor(seed: string, brokerConfig: Partial<BrokerConfig> = {}) {
+    this.#brokerConfig = brokerConfig;
     const random = new SimRandom(seed);
     const scheduler = new Scheduler(random.fork('scheduler'));
     const network = new SimNetwork(scheduler, random.fork('network'));
@@ -61,6 +63,7 @@ export class GrowingCluster {
         metadataDirectory: '/data/meta',
         listenAddress: brokerAddress(nodeId),
         controllers: CONTROLLER_IDS.map(controllerAddress),
+        ...this.#brokerConfig,
       };
       this.brokers.set(
         nodeId,

@@ -115,7 +115,7 @@ export class RepairModel {
     const usedPercents = new Map(ids.map((id) => [id, this.usedBytes(id)]));
     const reports = new Map(ids.map((id) => [id, this.report(id)]));
     const step = replicaStep(
-      { image, wallMs, times, factors, config, mode, usedPercents, reports, leftMs: new Map() },
+      { image, wallMs, times, factors, config, mode, usedPercents, reports, leftMs: new Map(), fullSinceMs: new Map() },
       this.#context,
     );
     for (const { records } of step.batches) this.write(records);

@@ -10,7 +10,8 @@ const DELAY_MS = 20_000;
 
 /** Starts these brokers, with a topic of two replicas. Odd ids are in one zone, even ids in another. */
 async function filled(seed: string, ids: readonly number[], recordBytes = 10_000): Promise<GrowingCluster> {
-  const cluster = new GrowingCluster(seed);
+  // A small disk can then be nearly full, and still take records.
+  const cluster = new GrowingCluster(seed, { log: { freeBytesMin: 1_000_000 } });
   await cluster.join(...ids);
   await cluster.configure({ 'auto.repair.delay.ms': `${DELAY_MS}`, 'min.insync.zones': '1' });
   const { scheduler, admin } = cluster;

@@ -1,4 +1,5 @@
 import { present } from '@moldau/base';
+import type { BrokerConfig } from '@moldau/broker';
 import { defineQueue, string } from '@moldau/client';
 import { isReassigning, topicByName } from '@moldau/metadata';
 import { expect, test } from 'vitest';
@@ -8,8 +9,12 @@ const DELAY_MS = 5_000;
 const DAY_MS = 86_400_000;
 
 /** Starts brokers 1 to 4, and the topic `orders` with these replicas. Odd ids are in one zone, even ids in another. */
-async function withOrders(seed: string, replicas: number[][]): Promise<GrowingCluster> {
-  const cluster = new GrowingCluster(seed);
+async function withOrders(
+  seed: string,
+  replicas: number[][],
+  config: Partial<BrokerConfig> = {},
+): Promise<GrowingCluster> {
+  const cluster = new GrowingCluster(seed, config);
   await cluster.join(1, 2, 3, 4);
   await cluster.configure({ 'auto.repair.delay.ms': `${DELAY_MS}`, 'min.insync.zones': '1' });
   const assignments = replicas.map((brokerIds, partition) => ({ partition, brokerIds }));
@@ -104,6 +109,76 @@ test('target: the replica on a disk that hangs beyond the delay is rebuilt, and 
   expect(steps).not.toContain('replace-directory');
   release();
   await cluster.until('the return', () => placement(cluster) === '12');
+});
+
+/** Leaves the broker less free space than it needs to take records. */
+function fill(cluster: GrowingCluster, id: number): void {
+  const { disk } = broker(cluster, id);
+  disk.capacityBytes = disk.usedBytes() + 100_000_000;
+}
+
+test('target: the replicas on a disk that stays full beyond the delay are rebuilt, and return when it has room', async () => {
+  const cluster = await withOrders('full', [
+    [1, 2],
+    [2, 1],
+  ]);
+  for (const partition of [0, 1]) await send(cluster, 'x', partition);
+  fill(cluster, 1);
+  await cluster.run(DELAY_MS - 1_000);
+  expect(placement(cluster)).toBe('12 21');
+  await cluster.until('the rebuild', () => !placement(cluster).includes('1'), 3 * DELAY_MS);
+  for (const partition of [0, 1]) await send(cluster, 'y', partition);
+  await cluster.run(3 * DELAY_MS);
+  expect(placement(cluster)).not.toContain('1');
+  broker(cluster, 1).disk.capacityBytes = Infinity;
+  await cluster.until('the return', () => placement(cluster) === '12 21');
+});
+
+test('target: a new controller goes on with the rebuild of a replica on a full disk', async () => {
+  const cluster = await withOrders('full, other controller', [[1]]);
+  await cluster.configure({ 'auto.repair.rate': '100000' });
+  for (let count = 0; count < 10; count++) await send(cluster, 'x'.repeat(100_000));
+  fill(cluster, 1);
+  await cluster.until('the rebuild', () => cluster.partitions.some(isReassigning), 3 * DELAY_MS);
+  await changeController(cluster);
+  expect(cluster.partitions.some(isReassigning)).toBe(true);
+  await cluster.until('its end', () => !cluster.partitions.some(isReassigning));
+  expect(placement(cluster)).not.toContain('1');
+});
+
+test('target: a full disk is named as the reason why its replicas are behind', async () => {
+  const cluster = await withOrders(
+    'named',
+    [
+      [1, 2, 3],
+      [2, 1, 3],
+    ],
+    { keepsTimeline: true, seriesStepMs: 2_000 },
+  );
+  await cluster.configure({ 'auto.repair.enable': 'false' });
+  fill(cluster, 1);
+  await cluster.run(2_000);
+  for (const partition of [0, 1]) await send(cluster, 'x', partition);
+  await cluster.run(20_000);
+  const { problems } = await why(cluster);
+  expect(problems.map(({ kind }) => kind).sort()).toEqual(['disk-filling', 'under-replicated']);
+  expect(problems.find(({ kind }) => kind === 'under-replicated')).toMatchObject({
+    cause: 'a disk of broker 1 is full',
+    nextStep: 'see what fills it: moldau why broker 1',
+    partitionCount: 2,
+  });
+});
+
+test('target: a disk that is full for less than the delay keeps its replicas', async () => {
+  const cluster = await withOrders('briefly full', [[1, 2]]);
+  await send(cluster);
+  for (let round = 0; round < 3; round++) {
+    fill(cluster, 1);
+    await cluster.run(DELAY_MS - 2_000);
+    broker(cluster, 1).disk.capacityBytes = Infinity;
+    await cluster.run(2_000);
+    expect(placement(cluster)).toBe('12');
+  }
 });
 
 test('target: the only copy stays on a disk that hangs', async () => {

@@ -186,6 +186,11 @@ export class LogDirectory {
     return this.#core.frames.isRolling && !this.#waits.isWaiting;
   }
 
+  /** Whether appends are rejected for lack of space, as of the last query of the disk. */
+  get isFull(): boolean {
+    return this.#core.space.leftBytes <= 0;
+  }
+
   /** Whether writes wait for space. Deletions and retention then wait too. */
   get isWaitingForSpace(): boolean {
     return this.#waits.isWaiting;

@@ -2,7 +2,7 @@
  * What each partition should have. The repair closes the difference, and `moldau why` names what is left. When the
  * repair acts, and where a replica goes, is not decided here.
  */
-import { getOrCreate, type NodeId, present, type TopicId } from '@moldau/base';
+import { type DirectoryId, getOrCreate, type NodeId, present, type TopicId } from '@moldau/base';
 import { isCordoned } from '../configs/balance-config.ts';
 import { topicMinInsyncZones } from '../configs/topic-config.ts';
 import { countCopies, domainsIn } from '../failure-domains.ts';
@@ -30,10 +30,15 @@ export interface PartitionTarget {
 
 export type Gap = 'replicas' | 'zones' | 'health' | 'home';
 
-/** Returns the function that tells the target of each partition of this image. */
+/**
+ * Returns the function that tells the target of each partition of this image.
+ *
+ * @param fullIds the data directories that take no more records
+ */
 export function partitionTargets(
   image: ClusterImage,
   factors: WantedFactors = new Map(),
+  fullIds: ReadonlySet<DirectoryId> = new Set(),
 ): (state: PartitionState) => PartitionTarget {
   const [zoneOf, domainOf] = [zonesIn(image), domainsIn(image)];
   const runningIds = [...image.brokers.values()].filter(({ fenced }) => !fenced).map(({ brokerId }) => brokerId);
@@ -50,7 +55,9 @@ export function partitionTargets(
     const possibleCount = factor > ids.length ? countCopies([...new Set([...ids, ...takingIds])], domainOf) : 0;
     const replicaCount = Math.max(ids.length, Math.min(factor, possibleCount));
     const zoneCount = wantedZoneCount({ minInsyncZones, replicaCount, runningZoneCount });
-    const unhealthyIds = state.replicas.flatMap((each) => (isHealthy(image, state, each) ? [] : each.brokerId));
+    const unhealthyIds = state.replicas.flatMap((each) =>
+      isHealthy(image, state, each) && !fullIds.has(each.directoryId) ? [] : each.brokerId,
+    );
     const homeIds = replicas.map((each) => homeOf(image, ids, each));
     const gaps: Gap[] = [];
     if (ids.length < replicaCount) gaps.push('replicas');

@@ -3,7 +3,7 @@
  * sees its effect.
  */
 import { getOrCreate } from '@moldau/base';
-import { bySeverity, firstPartitions } from '@moldau/metadata';
+import { brokersText, bySeverity, firstPartitions } from '@moldau/metadata';
 import type { ClusterProblem, MergedReport, ProblemSubject } from '@moldau/proto';
 
 const AFFECTED_MAX = 100;
@@ -12,6 +12,25 @@ const STOPPED: readonly string[] = ['task-failed', 'worker-silent', 'task-waitin
 /** Whether the problem is a group's loss of records. It is shown beside the reason why the group does not read. */
 export function isLoss({ kind }: ClusterProblem): boolean {
   return kind === 'group-lost-records' || kind === 'group-at-risk';
+}
+
+/** The problems of partitions whose replicas on `nodeIds` are not in sync. */
+const BEHIND: readonly string[] = ['under-replicated', 'below-min-isr'];
+
+/**
+ * Lets the problems of replicas on full disks point to those disks. The metadata only tells how each replica left its ISR.
+ * They are not dropped, because they name the partitions that are at risk.
+ */
+export function blamingFullDisks(problems: readonly ClusterProblem[]): ClusterProblem[] {
+  const fullIds = problems.flatMap(({ kind, isWarning, nodeIds }) =>
+    kind === 'disk-filling' && !isWarning ? nodeIds : [],
+  );
+  return problems.map((problem) => {
+    const { kind, nodeIds } = problem;
+    if (!BEHIND.includes(kind) || nodeIds.length === 0 || !nodeIds.every((id) => fullIds.includes(id))) return problem;
+    const nextStep = `see what fills it: moldau why broker ${nodeIds[0]}`;
+    return { ...problem, cause: `a disk of ${brokersText(nodeIds)} is full`, nextStep };
+  });
 }
 
 /** Drops each problem that another one causes, and adds its subject to the `affected` list of that cause. */
@@ -94,8 +113,9 @@ export function joined(problems: readonly ClusterProblem[]): ClusterProblem[] {
     const isJoined = each.subject?.kind === 'group' || each.subject?.kind === 'transaction';
     // Also join the problems of one kind about one topic or one queue, because each leader reports only its own
     // partitions.
+    const alone = BEHIND.includes(each.kind) ? `${each.summary}\n${each.cause}` : each;
     const own =
-      each.subject?.kind === 'topic' || OF_LEADERS.includes(each.kind) ? `${each.kind} ${each.subject?.name}` : each;
+      each.subject?.kind === 'topic' || OF_LEADERS.includes(each.kind) ? `${each.kind} ${each.subject?.name}` : alone;
     getOrCreate(alike, isJoined ? `${isLoss(each) ? each.kind : ''} ${keyOf(each.subject)}` : own, () => ({
       worst: each,
       all: [],

@@ -3,7 +3,7 @@ import type { ClusterProblem, MergedReport, ProblemSubject } from '@moldau/proto
 import type { Access } from '../broker-view.ts';
 import { mayDescribeReport, visibleReports } from '../reports/report-access.ts';
 import type { Subject } from '../timeline/subject.ts';
-import { joined, keyOf, withoutEffects } from './one-cause.ts';
+import { blamingFullDisks, joined, keyOf, withoutEffects } from './one-cause.ts';
 
 /** Returns the problems that the caller has asked for and may see, the most severe first. */
 export function selectProblems(
@@ -32,7 +32,7 @@ export function selectProblems(
         (partitions.length === 0 || partitions.some((each) => subject.includesPartition(each))),
     );
   return joined(
-    withoutEffects(visible, works).filter(
+    withoutEffects(blamingFullDisks(visible), works).filter(
       (each) => subject.includesNode(each.nodeIds) && isSelected(each) && (about === undefined || isAbout(each, about)),
     ),
   );

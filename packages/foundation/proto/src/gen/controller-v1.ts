@@ -163,9 +163,11 @@ export interface HeartbeatRequest {
   readonly internalFactors: readonly TopicFactor[];
   /** The limit of the broker's heap; 0 if unknown. */
   readonly heapBytes: number;
+  /** The ids of the data directories that reject records for lack of space. */
+  readonly fullDirectoryIds: readonly string[];
 }
 export const HeartbeatRequest: MessageCodec<HeartbeatRequest> = messageCodec<HeartbeatRequest>({
-  empty: () => ({ brokerId: 0, brokerEpoch: 0, sequence: 0, appliedOffset: 0, ready: false, wantsShutdown: false, patienceMs: 0, stalls: undefined, unanswered: false, history: undefined, diskUsedPercent: 0, space: undefined, internalFactors: [], heapBytes: 0 }),
+  empty: () => ({ brokerId: 0, brokerEpoch: 0, sequence: 0, appliedOffset: 0, ready: false, wantsShutdown: false, patienceMs: 0, stalls: undefined, unanswered: false, history: undefined, diskUsedPercent: 0, space: undefined, internalFactors: [], heapBytes: 0, fullDirectoryIds: [] }),
   write(w, m) {
     if (m.brokerId !== 0) w.uint32(8).int32(m.brokerId);
     if (m.brokerEpoch !== 0) int64Write(w.uint32(16), m.brokerEpoch);
@@ -181,6 +183,7 @@ export const HeartbeatRequest: MessageCodec<HeartbeatRequest> = messageCodec<Hea
     if (m.space !== undefined) writeNested(w, 122, SpaceReport, m.space);
     for (const item of m.internalFactors) writeNested(w, 162, TopicFactor, item);
     if (m.heapBytes !== 0) int64Write(w.uint32(168), m.heapBytes);
+    for (const item of m.fullDirectoryIds) w.uint32(242).string(item);
   },
   read(r, end) {
     let brokerId: number = 0;
@@ -197,6 +200,7 @@ export const HeartbeatRequest: MessageCodec<HeartbeatRequest> = messageCodec<Hea
     let space: SpaceReport | undefined = undefined;
     const internalFactors: TopicFactor[] = [];
     let heapBytes: number = 0;
+    const fullDirectoryIds: string[] = [];
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -242,11 +246,14 @@ export const HeartbeatRequest: MessageCodec<HeartbeatRequest> = messageCodec<Hea
         case 168:
           heapBytes = int64Read(r);
           break;
+        case 242:
+          fullDirectoryIds.push(r.string());
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { brokerId, brokerEpoch, sequence, appliedOffset, ready, wantsShutdown, patienceMs, stalls, unanswered, history, diskUsedPercent, space, internalFactors, heapBytes };
+    return { brokerId, brokerEpoch, sequence, appliedOffset, ready, wantsShutdown, patienceMs, stalls, unanswered, history, diskUsedPercent, space, internalFactors, heapBytes, fullDirectoryIds };
   },
 });
 
