@@ -1,4 +1,4 @@
-import { closeSync, openSync, rmSync, statfsSync, writeSync } from 'node:fs';
+import { open, rm, statfs } from 'node:fs/promises';
 import path from 'node:path';
 import type { NodeProcess } from '@moldau/local-cluster';
 import { logDirectory } from '../nodes/log-directories.ts';
@@ -16,11 +16,11 @@ export async function fillDisk({ node, freeMiB, forMs }: FullSpec, context: Faul
   const file = ballastOf(cluster.node(node));
   context.begins(`the disk of ${node} filled, except ${freeMiB} MiB`);
   try {
-    fill(file, freeMiB * MIB);
+    await fill(file, freeMiB * MIB);
     await Promise.all([context.pause(forMs), context.untilHeard()]);
     context.repairs(`free space on the disk of ${node} again`);
   } finally {
-    rmSync(file, { force: true });
+    await rm(file, { force: true });
   }
   await cluster.untilReady([node]);
 }
@@ -29,25 +29,28 @@ function ballastOf({ plan }: NodeProcess): string {
   return path.join(logDirectory(plan), 'ballast');
 }
 
-/** Writes until only `freeBytes` are left. The pieces get smaller when they no longer fit. */
-function fill(file: string, freeBytes: number): void {
-  const descriptor = openSync(file, 'w');
+/**
+ * Writes until only `freeBytes` are left. The pieces get smaller when they no longer fit. It must not block: the workloads
+ * run in this process, and their pause would count as a gap.
+ */
+async function fill(file: string, freeBytes: number): Promise<void> {
+  const handle = await open(file, 'w');
   try {
     for (let size = CHUNK.length; size >= 1; ) {
-      if (freeBytes > 0 && bytesFree(file) <= freeBytes) return;
+      if (freeBytes > 0 && (await bytesFree(file)) <= freeBytes) return;
       try {
-        writeSync(descriptor, CHUNK, 0, size);
+        await handle.write(CHUNK, 0, size);
       } catch (error) {
         if (!(error instanceof Error && 'code' in error && error.code === 'ENOSPC')) throw error;
         size = Math.floor(size / 2);
       }
     }
   } finally {
-    closeSync(descriptor);
+    await handle.close();
   }
 }
 
-function bytesFree(file: string): number {
-  const { bavail, bsize } = statfsSync(file);
+async function bytesFree(file: string): Promise<number> {
+  const { bavail, bsize } = await statfs(file);
   return bavail * bsize;
 }
