@@ -12,13 +12,6 @@ const RETRY_MS = 2000;
 
 type ReservePorts = Pick<Ports, 'disk' | 'timers' | 'logger'>;
 
-interface ReserveEvents {
-  /** A write has found no space. */
-  readonly onLack?: () => void;
-  /** Gets an error that is not one of the disk. */
-  readonly onError: (error: unknown) => void;
-}
-
 /** A file that holds some space of a disk for the writes that find none. */
 export class SpaceReserve {
   readonly #ports: ReservePorts;
@@ -28,7 +21,7 @@ export class SpaceReserve {
   #changes: Promise<unknown> = Promise.resolve();
   #filling: Promise<void> | undefined;
   /** Set once the reserve is kept. */
-  #events: ReserveEvents | undefined;
+  #onError: ((error: unknown) => void) | undefined;
   #isDrawn = false;
 
   constructor(ports: ReservePorts, directory: string, bytes: number) {
@@ -42,19 +35,22 @@ export class SpaceReserve {
     return this.#isDrawn;
   }
 
-  /** Fills the reserve in the background, now and after each draw. The directory must be known to belong to this node. */
-  keep(events: ReserveEvents): void {
-    this.#events = events;
-    this.#filling ??= this.#fill(0).catch(events.onError);
+  /**
+   * Fills the reserve in the background, now and after each draw. The directory must be known to belong to this node.
+   *
+   * @param onError gets an error that is not one of the disk
+   */
+  keep(onError: (error: unknown) => void): void {
+    this.#onError = onError;
+    this.#filling ??= this.#fill(0).catch(onError);
   }
 
   /** Frees up to this many bytes. Returns false if none are left. @throws DiskError */
   draw(bytes: number): Promise<boolean> {
-    this.#events?.onLack?.();
     return this.#inTurn(async () => {
       if (!this.#isDrawn) this.#ports.logger.warn('a disk is full; writes use its reserve', { path: this.#directory });
       this.#isDrawn = true;
-      if (this.#events !== undefined) this.#filling ??= this.#fill(RETRY_MS).catch(this.#events.onError);
+      if (this.#onError !== undefined) this.#filling ??= this.#fill(RETRY_MS).catch(this.#onError);
       try {
         return await this.#withFile('existing', async (file, size) => {
           if (size > 0) await file.truncate(Math.max(0, size - bytes));

@@ -278,7 +278,7 @@ async function runNode(
     logger.info(isFullDisk(error) ? 'stopped before its disk had space' : 'stopped before it had found the cluster');
     return 0;
   }
-  reserve.keep({ onError: stopProcess });
+  reserve.keep(stopProcess);
   // A killed node would not write the compile cache at its exit, and its next start would compile everything again.
   module.flushCompileCache();
   const comparing = warnOfOverruledDefaults(config, open, logger, stopped.signal);

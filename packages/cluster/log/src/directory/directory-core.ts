@@ -243,7 +243,7 @@ export class DirectoryCore implements LogHost {
 
   /** A write that finds no space shows it sooner than the next measurement. */
   get isFull(): boolean {
-    return this.space.isExhausted() || this.#waits.isWaiting;
+    return this.space.isExhausted() || this.#waits.isShort;
   }
 
   get mayRecycle(): boolean {

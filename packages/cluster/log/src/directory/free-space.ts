@@ -66,11 +66,6 @@ export class FreeSpace {
     if (this.#leftBytes < this.#answeredBytes / 2) this.#ask();
   }
 
-  /** Notes that a write has found no space. Appends are rejected until the next query finds some. */
-  exhaust(): void {
-    this.#leftBytes = Math.min(this.#leftBytes, 0);
-  }
-
   /** Corrects the estimate of the free space for appends that bypassed the journal, and so were written only once. */
   save(bytes: number): void {
     this.#leftBytes += bytes * (WRITES_PER_BYTE - 1);

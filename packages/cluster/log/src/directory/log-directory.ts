@@ -169,7 +169,7 @@ export class LogDirectory {
       await directory.#start(opened.recovered);
       if (opening.failure !== undefined) throw opening.failure;
       opening.isDone = true;
-      reserve?.keep({ onLack: () => core.space.exhaust(), onError: (error) => core.report(error) });
+      reserve?.keep((error) => core.report(error));
       const { path, directoryId, verdict } = directory;
       core.observer?.opened({ path, directoryId, verdict, logs: () => opened.logs.values() });
       return directory;
@@ -188,7 +188,7 @@ export class LogDirectory {
 
   /** Whether appends are rejected for lack of space, as of the last query of the disk. */
   get isFull(): boolean {
-    return this.#core.space.leftBytes <= 0;
+    return this.#core.space.leftBytes <= 0 || this.#waits.isShort;
   }
 
   /** Whether writes wait for space. Deletions and retention then wait too. */

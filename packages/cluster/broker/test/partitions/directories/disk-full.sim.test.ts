@@ -236,7 +236,7 @@ async function keptFull(seed: string): Promise<{ world: BrokerWorld; topicId: st
   const world = new BrokerWorld(seed, { log, keepsTimeline: true, seriesStepMs: 10_000, retentionCheckMs: 1000 });
   world.configOf = (ports) => {
     const metadataReserve = new SpaceReserve(ports, '/data', RESERVE_BYTES);
-    ports.timers.after(100, () => metadataReserve.keep({ onError: ports.stopProcess }));
+    ports.timers.after(100, () => metadataReserve.keep(ports.stopProcess));
     return { metadataReserve };
   };
   await world.open(1);
