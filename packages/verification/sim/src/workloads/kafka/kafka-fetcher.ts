@@ -8,7 +8,14 @@ import {
   utf8Decode,
 } from '@moldau/base';
 import { fetch, offsetForLeaderEpoch, type ResponseOf } from '@moldau/kafka-protocol';
-import { batchEndOffset, isChecksumRight, readBatchRecords, splitBatches, wholeBatchesBytes } from '@moldau/records';
+import {
+  batchEndOffset,
+  isChecksumRight,
+  isControl,
+  readBatchRecords,
+  splitBatches,
+  wholeBatchesBytes,
+} from '@moldau/records';
 import { InvariantViolation } from '../../checkers/checker.ts';
 import { consistentRead } from '../../checkers/replication/consistent-read.ts';
 import type { World } from '../../world/world.ts';
@@ -196,7 +203,9 @@ export class KafkaFetcher {
     const { checksum } = this.#cluster.ports;
     for (const { header, position: at } of splitBatches(bytes.subarray(0, wholeBatchesBytes(bytes)))) {
       if (!isChecksumRight(bytes, header, checksum, at)) throw new Error(`a batch of ${topic}/${partition} is damaged`);
-      for (const { offset, key: recordKey, value } of readBatchRecords(bytes, header, at)) {
+      // A broker sends a marker in place of batches that compaction has emptied.
+      const records = isControl(header) ? [] : readBatchRecords(bytes, header, at);
+      for (const { offset, key: recordKey, value } of records) {
         if (offset < (position.offset ?? 0)) continue;
         if (offset !== position.offset && this.#world.ghost.partition(key)?.compaction === undefined) {
           const gap = `${topic}/${partition} continues with offset ${offset} instead of ${position.offset}`;
