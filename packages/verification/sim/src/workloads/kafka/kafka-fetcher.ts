@@ -11,7 +11,7 @@ import { fetch, offsetForLeaderEpoch, type ResponseOf } from '@moldau/kafka-prot
 import {
   batchEndOffset,
   isChecksumRight,
-  isControl,
+  isProducerReset,
   readBatchRecords,
   splitBatches,
   wholeBatchesBytes,
@@ -204,10 +204,11 @@ export class KafkaFetcher {
     for (const { header, position: at } of splitBatches(bytes.subarray(0, wholeBatchesBytes(bytes)))) {
       if (!isChecksumRight(bytes, header, checksum, at)) throw new Error(`a batch of ${topic}/${partition} is damaged`);
       // A broker sends a marker in place of batches that compaction has emptied.
-      const records = isControl(header) ? [] : readBatchRecords(bytes, header, at);
+      const isCompacted = this.#world.ghost.partition(key)?.compaction !== undefined;
+      const records = isCompacted && isProducerReset(header) ? [] : readBatchRecords(bytes, header, at);
       for (const { offset, key: recordKey, value } of records) {
         if (offset < (position.offset ?? 0)) continue;
-        if (offset !== position.offset && this.#world.ghost.partition(key)?.compaction === undefined) {
+        if (offset !== position.offset && !isCompacted) {
           const gap = `${topic}/${partition} continues with offset ${offset} instead of ${position.offset}`;
           this.#world.fail(new InvariantViolation(consistentRead.name, gap));
         }
