@@ -337,6 +337,7 @@ function wirePartitionContext(
     },
     missesDemotion: () => observer.image.offset < lease.demotedOffset,
     isDiskStuck: (folder) => witness.isDiskStuck(folder),
+    isStalling: (id) => witness.isStalling(id),
     lagMsMax: () => dynamicConfig().replicaLagTimeMsMax,
     paces: new FollowerPaces(() => {
       const { replicaSlowTimeMsMax } = dynamicConfig();

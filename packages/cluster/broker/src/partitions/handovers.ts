@@ -91,7 +91,9 @@ export class Handovers {
   #hasTime({ role, nodeId }: Partition, { waitedMs, silentMs }: Handover): boolean {
     const leaderId = role.kind === 'follower' ? role.leader : nodeId;
     if (this.#context.broker(leaderId)?.fenced !== false || silentMs >= SILENCE_MS_MAX) return false;
-    return waitedMs < (this.#context.demotionOf(leaderId) === 'none' ? HANDOVER_MS_MAX : DEMOTED_MS_MAX);
+    if (this.#context.demotionOf(leaderId) === 'none') return waitedMs < HANDOVER_MS_MAX;
+    // Even a short wait costs the clients a round of retries.
+    return waitedMs < DEMOTED_MS_MAX && !this.#context.isStalling(leaderId);
   }
 
   #check(): void {

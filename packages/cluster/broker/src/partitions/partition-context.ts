@@ -41,6 +41,8 @@ export interface PartitionContext {
   readonly foundSlow: (follower: SlowFollower) => void;
   /** For a follower: whether it receives the appends of its leader. */
   readonly isFed: (partition: Partition) => boolean;
+  /** Whether this broker's own link to another keeps it waiting. */
+  readonly isStalling: (brokerId: NodeId) => boolean;
   /** For a follower: whether it is fed, or has asked a leader that has not rejected it. */
   readonly expectsPushes: (partition: Partition) => boolean;
   /** The offset from which the replica's index of keys needs tombstones; Infinity without one. */

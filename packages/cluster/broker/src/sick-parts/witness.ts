@@ -72,6 +72,12 @@ export class Witness {
     return (this.#stalls?.diskMs ?? 0) > stuckMs && this.#context.disks.stalledMs(folder) > stuckMs;
   }
 
+  /** Whether a long wait for this peer goes on, or has only just ended. */
+  isStalling(brokerId: NodeId): boolean {
+    const peer = this.#stalls?.peers.find((each) => each.brokerId === brokerId);
+    return peer !== undefined && !peer.isOver && peer.stalledMs >= this.awaitedAfterMs;
+  }
+
   unreachableIds(): NodeId[] {
     return this.#pings.unreachableIds(this.#pingTests());
   }
