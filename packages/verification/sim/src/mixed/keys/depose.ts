@@ -83,6 +83,10 @@ async function depose(
   const isDeposed = state().leader !== leader;
   heals.push(...hosts.flatMap((host) => (host === loyal ? [] : hide(world, leader, host))));
   race.readers = new Set(getsWrites ? [] : [loyal]);
+  // The successor waits a moment for the records of the old leader.
+  const serves = (): boolean =>
+    world.brokers.get(state().leader)?.node?.replica(state().topicId, partition)?.servesAsLeader() === true;
+  await world.runUntil(serves, STEP_MS_MAX);
   // Until then the new leader acknowledges nothing, and no answer of the old one can be stale.
   if (!getsWrites) await world.runUntil(() => !state().isr.includes(leader), STEP_MS_MAX);
   await world.runFor(random.between(SPLIT_MS.min, SPLIT_MS.max));
