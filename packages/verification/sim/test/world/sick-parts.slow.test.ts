@@ -266,12 +266,16 @@ test('sick broker: the short waits for a new file of the journal add up', async 
 });
 
 test('sick broker: one whose replication streams break is found, although its followers are back at once', async () => {
-  // The resets come at random. Half of all seeds need 5 s, and about one in five, such as seed 2, needs over 10 s.
-  const cluster = await SickWorld.open({}, {}, 3);
-  for (const id of HEALTHY)
-    cluster.world.network.setQuality(brokerHost(SICK), brokerHost(id), { resetProbability: 0.02 });
-  expect(await cluster.msUntilReplaced()).toBeLessThan(10_000);
-  expect(cluster.image.brokers.get(SICK)?.demotion?.evidence).toContain('pings or replication');
+  // The resets come at random, and one seed in four needs over 10 s. So the median counts.
+  const timesMs: number[] = [];
+  for (let seed = 1; seed <= 5; seed++) {
+    const cluster = await SickWorld.open({}, {}, seed);
+    for (const id of HEALTHY)
+      cluster.world.network.setQuality(brokerHost(SICK), brokerHost(id), { resetProbability: 0.02 });
+    timesMs.push(await cluster.msUntilReplaced());
+    expect(cluster.image.brokers.get(SICK)?.demotion?.evidence).toContain('pings or replication');
+  }
+  expect(timesMs.toSorted((left, right) => left - right)[2]).toBeLessThan(10_000);
 });
 
 test.each([2_000, 5_000, 10_000])('no storms: rare resets demote nobody, with a limit of %d ms', async (limitMs) => {
