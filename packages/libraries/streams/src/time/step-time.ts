@@ -1,6 +1,6 @@
 import { StoreAccess } from '../stores/store-access.ts';
 import { type Grace, StoredTime } from '../stores/stored-time.ts';
-import { type PartitionTime, trustedMs } from '../task/partition-time.ts';
+import { type PartitionTime, STEP_MS_MAX, trustedMs } from '../task/partition-time.ts';
 import { Activity } from '../task/progress.ts';
 import type { TaskContext } from '../task/task-context.ts';
 import { type FlowTime, isCarried } from '../topology/flow-time.ts';
@@ -17,7 +17,7 @@ export class StepTime {
   readonly #stored: StoredTime;
   readonly #activity: Activity;
   readonly #sources: readonly PartitionTime[];
-  /** The timestamp of the last record that it could not follow. */
+  /** The timestamp of the last record that it could not follow. One that is only a little older does not replace it. */
   #aheadMs: number;
 
   constructor(task: TaskContext, store: string, input: FlowTime, grace: Grace = { graceMs: 0, formerGraceMs: 0 }) {
@@ -45,7 +45,8 @@ export class StepTime {
     if (this.isCarried) return this.value;
     this.#activity.hasRecords = true;
     const nowMs = this.#approach(Math.max(timestamp, this.#aheadMs));
-    if (timestamp > nowMs) this.#aheadMs = timestamp;
+    const isStraggler = timestamp < this.#aheadMs && timestamp >= this.#aheadMs - STEP_MS_MAX;
+    if (timestamp > nowMs) this.#aheadMs = isStraggler ? this.#aheadMs : timestamp;
     else if (this.#aheadMs > nowMs) this.#aheadMs = -1;
     return nowMs;
   }

@@ -105,3 +105,23 @@ describe('wrong clocks in a backlog', () => {
     expect(await misplaced([...right(10, 0), ...odd(600, HOUR_S), ...right(50, 10)])).toBe(50);
   });
 });
+
+test('a short backlog that ends with a straggler closes its windows, also if no partition becomes quiet', async () => {
+  const on = await stage({ partitions: 1 });
+  const startMs = Math.floor(Date.now() / 1_000 - 10) * 1_000;
+  for (const atMs of [0, 3_000, 5_000, 1_000])
+    on.producer.enqueue(WORDS.name, { key: 'k', value: '', timestamp: startMs + atMs });
+  await on.producer.flush();
+  const builder = streams();
+  builder
+    .stream(WORDS)
+    .groupByKey()
+    .windowedBy(tumbling('1s', { grace: 0 }))
+    .count()
+    .suppress()
+    .toStream()
+    .selectKey((_, window) => `${window.startMs - startMs}`)
+    .to(COUNTS);
+  await on.run(builder, { quietAfterMs: Number.POSITIVE_INFINITY });
+  await until(on.totals).toEqual({ 0: 1, 1000: 1, 3000: 1 });
+});
