@@ -5,6 +5,7 @@
 
 import { randomUuid } from '@moldau/base';
 import type { ControllerInspection } from '@moldau/controller';
+import { HeartbeatRequest } from '@moldau/proto';
 import type { SimRandom } from '@moldau/sim-host';
 import { brokerAddress, CONTROLLER_IDS, controllerAddress } from '../world/names.ts';
 import { oneOf } from './boundaries.ts';
@@ -42,7 +43,7 @@ function heartbeat(random: SimRandom, { nodeId, image }: Active): Claim[] {
   const { brokerId, brokerEpoch } = oneOf(random, [...image.brokers.values()]);
   return [1, 2].map((sequence) => {
     const state = { appliedOffset: image.offset, ready: true, wantsShutdown: random.chance(0.02) };
-    const request = { brokerId, brokerEpoch, sequence, ...state };
+    const request = { ...HeartbeatRequest.create({ brokerId, brokerEpoch, sequence, ...state }) };
     return { method: 'Controller/Heartbeat', address: controllerAddress(nodeId), request };
   });
 }
