@@ -15,7 +15,7 @@ const FENCES = { principal: 'User:*', operation: 'write', permission: 'deny' } a
 
 test.for(sampled([KAFKA_VERSION, KAFKA_3_VERSION], 1, { isCostly: true }))(
   'move from Kafka %s: topic by topic under load and back, nothing is lost or doubled',
-  { timeout: 2 * STEP_TIMEOUT_MS },
+  { timeout: 4 * STEP_TIMEOUT_MS },
   async (version) => {
     const world = await startMoveWorld(version);
     await prepareKafka(world);

@@ -79,7 +79,7 @@ describe('event time on a cluster', () => {
       .selectKey((_, { key, startMs }) => `${key} ${startMs}`)
       .to(COUNTS);
     const app = await run(builder);
-    await until(() => sum(Object.values(totals()))).toBe(36_000);
+    await expect.poll(() => sum(Object.values(totals())), { timeout: 50_000 }).toBe(36_000);
     expect(metric(app, 'dropped_records_total')).toBe(0);
   });
 

@@ -378,6 +378,9 @@ export class BrokerCalls {
   }
 
   #giveUpError(last: MoldauError, timeoutMs: number, rejection?: MoldauError): MoldauError {
+    // No such call is for a leader. A broker that starts gives this code to say that it has done nothing.
+    if (last.code === 'NOT_LEADER_OR_FOLLOWER')
+      return new MoldauError('REQUEST_TIMED_OUT', last.message, { attempts: last.attempts, cause: last });
     if (!isUnreachable(last)) return last;
     // The code stays, because the last attempt may have been carried out.
     if (rejection !== undefined)
