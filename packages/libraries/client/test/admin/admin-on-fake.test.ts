@@ -29,6 +29,19 @@ describe('admin', () => {
     expect(seen?.topics[0]?.configs).toEqual(new Map([['retention.ms', '1000']]));
   });
 
+  test.for(['any', 'one'])('a call to %s broker that keeps starting ends with REQUEST_TIMED_OUT', async (which) => {
+    const cluster = new FakeCluster(which);
+    cluster.onCall = () => {
+      throw new RequestError('NOT_LEADER_OR_FOLLOWER', 'the broker is starting');
+    };
+    const admin = cluster.client().client.admin();
+    const limit = { timeoutMs: 2_000 };
+    const call = which === 'any' ? admin.describeQuorum(limit) : admin.describeLogDirs(1, limit);
+    const error = await cluster.settle(call.catch((thrown) => thrown));
+    expect(error).toMatchObject({ code: 'REQUEST_TIMED_OUT', message: expect.stringContaining('is starting') });
+    expect(cluster.scheduler.nowMs).toBeGreaterThan(1_000);
+  });
+
   test('changes: later calls of the client use only metadata that includes them', async () => {
     const cluster = new FakeCluster(2);
     cluster.onCall = () => ({ metadataOffset: 77, outcomes: [DONE], topics: [] });

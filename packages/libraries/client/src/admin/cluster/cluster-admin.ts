@@ -59,7 +59,7 @@ export async function askBroker<Request, Response>(
       const cause = errorFromCall(error);
       if (!(cause instanceof MoldauError) || cause.code !== 'NOT_LEADER_OR_FOLLOWER') throw cause;
       if (clock.nowMs() + STARTING_RETRY_MS >= endMs)
-        throw new MoldauError('TIMED_OUT', `broker ${brokerId}: ${cause.message}`, { cause });
+        throw new MoldauError('REQUEST_TIMED_OUT', `broker ${brokerId}: ${cause.message}`, { cause });
     }
     await sleep(timers, STARTING_RETRY_MS, signal);
   }
