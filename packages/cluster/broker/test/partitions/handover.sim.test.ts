@@ -1,5 +1,5 @@
 import { partitionOf } from '@moldau/metadata';
-import { Demotion } from '@moldau/proto';
+import { ApiService, Demotion, DescribeProblemsRequest } from '@moldau/proto';
 import { expect, test } from 'vitest';
 import { BrokerWorld, batchOf } from '../support/broker-world.ts';
 
@@ -136,6 +136,21 @@ test.for([0, 20_000])('handover: a partition waits for its last leader, which st
   world.network.setQuality('controller', 'broker-3', { startMs: 100, endMs: 101 });
   await world.startBroker(3);
   await world.until(() => world.replica(2, topicId)?.highWatermark === 2);
+});
+
+test('handover: the problem of a partition names the last leader for which it waits', async () => {
+  const [world] = await lastAlone('named');
+  await stop(world, 3);
+  await world.startBroker(2);
+  await world.run(2_000);
+  const channel = world.client.rpc.connect('broker-2:19100', { purpose: 'client', clientId: 'test' });
+  const asked = channel.call(ApiService.describeProblems, DescribeProblemsRequest.create({}), { timeoutMs: 20_000 });
+  expect((await world.settle(asked)).problems.filter(({ kind }) => kind === 'offline')).toMatchObject([
+    {
+      summary: expect.stringContaining('broker 3 led last'),
+      nextStep: expect.stringMatching(/^start broker 3\. After 30 s/),
+    },
+  ]);
 });
 
 test.for([

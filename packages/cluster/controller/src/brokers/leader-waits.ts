@@ -1,9 +1,6 @@
 import { NO_LEADER, type NodeId } from '@moldau/base';
-import { awaitedLeaderIds, type ClusterDelta, type ClusterImage } from '@moldau/metadata';
+import { awaitedLeaderIds, type ClusterDelta, type ClusterImage, LEADER_WAIT_MS_MAX } from '@moldau/metadata';
 import { electable } from '../managers/decision.ts';
-
-/** The brokers of a cluster that starts are expected within this time of each other. */
-const WAIT_MS_MAX = 30_000;
 
 /** Limits the time for which partitions wait for their last leader, although another replica could lead. */
 export class LeaderWaits {
@@ -34,7 +31,7 @@ export class LeaderWaits {
     for (const [brokerId, waitedMs] of this.#waitedMs) {
       this.#waitedMs.set(brokerId, waitedMs + elapsedMs);
       const isExpected = this.#startingIds.has(brokerId) || image.brokers.get(brokerId)?.shuttingDown === true;
-      if (!isExpected || waitedMs >= WAIT_MS_MAX) overdueIds.push(brokerId);
+      if (!isExpected || waitedMs >= LEADER_WAIT_MS_MAX) overdueIds.push(brokerId);
     }
     return overdueIds;
   }

@@ -43,6 +43,9 @@ import { isReassigning } from './reassignment.ts';
 
 export type IsActive = (brokerId: NodeId) => boolean;
 
+/** How long a partition waits for its last leader. The brokers of a cluster that starts are expected within this time. */
+export const LEADER_WAIT_MS_MAX = 30_000;
+
 /** The broker is fenced, shuts down or is removed. It leaves all ISRs and leads nothing, but may stay in ELRs. */
 export function partitionsWithoutBroker(
   image: ClusterImage,
@@ -85,10 +88,15 @@ export function awaitedLeaderIds(image: ClusterImage, isActive: IsActive): Set<N
   const ids = new Set<NodeId>();
   if ([...image.brokers.keys()].every(isActive)) return ids;
   for (const partition of allPartitions(image)) {
-    if (partition.leader !== NO_LEADER) continue;
-    if (partition.elr.some((id) => isActive(id) && !isReplicaOffline(partition, id))) ids.add(lastLeaderOf(partition));
+    const awaitedId = awaitedLeaderOf(partition, isActive);
+    if (awaitedId !== undefined) ids.add(awaitedId);
   }
   return ids;
+}
+
+export function awaitedLeaderOf(partition: PartitionState, isActive: IsActive): NodeId | undefined {
+  const couldLead = (id: NodeId): boolean => isActive(id) && !isReplicaOffline(partition, id);
+  return partition.leader === NO_LEADER && partition.elr.some(couldLead) ? lastLeaderOf(partition) : undefined;
 }
 
 /** The partitions that wait for this broker, their last leader, elect another member of their ELR. */

@@ -6,6 +6,7 @@ import { durationText, getOrCreate, type NodeId, type PartitionId } from '@molda
 import {
   AffectedTopics,
   aboutBroker,
+  awaitedLeaderOf,
   type BrokerState,
   brokersText,
   type ClusterImage,
@@ -13,8 +14,10 @@ import {
   FULL_DISK_CAUSE,
   FULL_DISK_STEP,
   inSyncMinimum,
+  isActive,
   isDemotedIn,
   isReplicaOffline,
+  LEADER_WAIT_MS_MAX,
   type PartitionProblem,
   type PartitionState,
   partitionProblems,
@@ -210,12 +213,25 @@ function ofPartitions({ image, timeline, starts }: ProblemSources, subject: Sele
         demoted.length > 0 && { nextStep: `see why it is demoted: moldau why broker ${demoted[0]}` }),
       ...(fenced.length === 0 &&
         diskless.length > 0 && { nextStep: `see why that directory is offline: moldau why broker ${diskless[0]}` }),
+      ...waitForLastLeader(image, state),
     });
     const found = getOrCreate(alike, `${problem.summary}\n${why}`, () => ({ problem, topics: new AffectedTopics() }));
     found.problem = { ...found.problem, ...earlierSince(found.problem, problem) };
     found.topics.add(topic, state.partition);
   }
   return [...alike.values()].map(({ problem, topics }) => ({ ...problem, topics: topics.sorted() }));
+}
+
+function waitForLastLeader(
+  image: ClusterImage,
+  state: PartitionState,
+): Pick<ClusterProblem, 'summary' | 'nextStep'> | undefined {
+  const awaitedId = awaitedLeaderOf(state, (id) => isActive(image.brokers.get(id)));
+  if (awaitedId === undefined) return undefined;
+  return {
+    summary: `nothing can be written or read: broker ${awaitedId} led last, and may have records that the others lack`,
+    nextStep: `start broker ${awaitedId}. After ${durationText(LEADER_WAIT_MS_MAX)} another replica leads, and what only that broker has acknowledged with acks=1 is lost`,
+  };
 }
 
 function brokersAre(brokerIds: readonly NodeId[], state: string): string {
