@@ -56,7 +56,8 @@ test('names: one below localhost that the system does not know is loopback', asy
 
 test('thread bounds: repeated probes of a name share one lookup', async () => {
   silenceNameServer();
-  for (let count = 0; count < 3; count++) expect(await probeAddress('slow.invalid:1', 1)).toBe('silent');
+  for (let count = 0; count < 3; count++)
+    expect(await probeAddress('slow.invalid:1', { timeoutMs: 1, hasTls: false })).toBe('silent');
   expect(open).toHaveLength(1);
 });
 

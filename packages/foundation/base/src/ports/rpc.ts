@@ -212,7 +212,7 @@ export interface RpcChannel {
 }
 
 /**
- * Result of a bare connection attempt. `refused`: no process listens, also behind a proxy. A firewall or a broken proxy
+ * Result of a connection attempt. `refused`: no process listens, also behind a proxy. A firewall or a broken proxy
  * looks the same, so no guarantee may rest on it. `silent` proves nothing.
  */
 export type ProbeResult = 'accepted' | 'refused' | 'silent';

@@ -59,6 +59,6 @@ export class GrpcRpc implements Rpc {
   }
 
   probe(address: string, options: { readonly timeoutMs: number }): Promise<ProbeResult> {
-    return probeAddress(address, options.timeoutMs);
+    return probeAddress(address, { ...options, hasTls: this.#dialer !== undefined });
   }
 }

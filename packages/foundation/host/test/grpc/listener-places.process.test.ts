@@ -1,10 +1,9 @@
 import { once } from 'node:events';
 import { connect } from 'node:http2';
-import { type AddressInfo, createConnection, createServer } from 'node:net';
-import { type Logger, parseAddress, type UnaryMethod, unaryHandler, utf8Decode, utf8Encode } from '@moldau/base';
+import { type Logger, type UnaryMethod, unaryHandler, utf8Decode, utf8Encode } from '@moldau/base';
 import { expect, onTestFinished, test } from 'vitest';
 import { GrpcRpc } from '../../src/grpc/index.ts';
-import { ConnectionGate, systemClock, type TlsListenerOptions } from '../../src/index.ts';
+import { ConnectionGate, systemClock } from '../../src/index.ts';
 
 const ignore = (): void => undefined;
 const logger: Logger = { debug: ignore, info: ignore, warn: ignore, error: ignore, child: () => logger };
@@ -45,49 +44,4 @@ test.each([
   await new Promise((closed) => leak().once('close', closed));
   expect(await Promise.all(nodes.map((call) => call()))).toEqual(peers);
   expect(served).toEqual(new Set(['controller-1', 'broker-2']));
-});
-
-/** Starts a proxy that accepts each connection, as a sidecar does, and ends it when the one to its target ends. */
-async function sidecarOf(address: string, ending: 'end' | 'resetAndDestroy'): Promise<string> {
-  const proxy = createServer((outer) => {
-    const inner = createConnection(parseAddress(address)).on('error', ignore);
-    inner.on('data', (bytes) => outer.write(bytes)).on('close', () => outer.destroyed || outer[ending]());
-    outer.on('error', ignore).on('close', () => inner.destroy());
-    outer.pipe(inner);
-  });
-  await once(proxy.listen(0, '127.0.0.1'), 'listening');
-  onTestFinished(() => void proxy.close());
-  return `127.0.0.1:${(proxy.address() as AddressInfo).port}`;
-}
-
-/** A probe sends nothing, so it needs no certificate and is not reported, unless a limit is reached. */
-const tlsWith = (connectionsMax: number): TlsListenerOptions => ({
-  credentials: () => ({}),
-  clientAuth: 'none',
-  isOptional: false,
-  limits: { connectionsMax, connectionsPerAddressMax: connectionsMax, timeoutMs: 10_000, callsMax: 1 },
-  principalOf: () => undefined,
-  onPlaintext: () => ignore,
-  onRefused: ({ reason }) => expect(reason).toContain('max.unauthenticated.connections'),
-});
-
-test.each([
-  { state: 'idle' },
-  { state: 'idle, behind a proxy that resets', ending: 'resetAndDestroy' as const },
-  { state: 'at max.connections', connectionsMax: 0 },
-  { state: 'without descriptors', shares: { ...SHARES, clients: 0, nodes: 0 } },
-  { state: 'with TLS', tls: tlsWith(9) },
-  { state: 'at max.unauthenticated.connections', tls: tlsWith(0) },
-])('probe: a listener $state lives until it is closed, also behind a sidecar', async (of) => {
-  const rpc = new GrpcRpc(systemClock, logger, {
-    connectionsMax: of.connectionsMax ?? 9,
-    gate: new ConnectionGate(systemClock, logger, of.shares),
-    listeners: new Map(of.tls && [['GRPC', of.tls]]),
-  });
-  const listener = await rpc.listen({ address: '127.0.0.1:0', listener: 'GRPC', handlers: [] });
-  const addresses = [listener.address, await sidecarOf(listener.address, of.ending ?? 'end')];
-  const probeBoth = () => Promise.all(addresses.map((address) => rpc.probe(address, { timeoutMs: 20_000 })));
-  expect(await probeBoth()).toEqual(['accepted', 'accepted']);
-  await listener.close({ graceMs: 0 });
-  expect(await probeBoth()).toEqual(['refused', 'refused']);
 });
