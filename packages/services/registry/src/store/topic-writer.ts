@@ -7,8 +7,7 @@
  * Records cannot simply compete in the log either: the loser has the winner's key, so compaction would keep the loser.
  * The price is that instances which write at the same time slow each other down.
  */
-import { setTimeout as sleep } from 'node:timers/promises';
-import { counter, type MetricSample, Semaphore } from '@moldau/base';
+import { counter, type MetricSample, randomInteger, Semaphore, sleep } from '@moldau/base';
 import {
   type Client,
   createInternalTopics,
@@ -86,14 +85,15 @@ export class TopicWriter {
 
   async #attempts<T>(write: Write<T>, first: Decided<T>): Promise<T> {
     const progress: Progress<T> = { plan: first, end: 0n, isCommitted: false };
+    const { clock, random, timers } = this.#client.ports;
     await this.#ensureTopic();
     for (let attempt = 1; ; attempt++) {
       write.signal.throwIfAborted();
-      const startMs = performance.now();
+      const startMs = clock.nowMs();
       if (await this.#attempt(write, progress)) break;
       // The other instance needs time for its write. With pauses that double, a busy one would starve the others.
-      const attemptMs = Math.max(performance.now() - startMs, ATTEMPT_MS_MIN);
-      await sleep(Math.random() * Math.min(attemptMs * (3 + attempt), PAUSE_MS_MAX));
+      const attemptMs = Math.max(clock.nowMs() - startMs, ATTEMPT_MS_MIN);
+      await sleep(timers, randomInteger(random, 0, Math.ceil(Math.min(attemptMs * (3 + attempt), PAUSE_MS_MAX))));
     }
     if (progress.plan.changes.length > 0) this.#counts.committed++;
     // A commit is answered before its marker is written, and until then no instance would read these records.
@@ -155,11 +155,11 @@ export class TopicWriter {
   async #ensureTopic(): Promise<void> {
     if (this.#reader.hasTopic) return;
     await createInternalTopics(this.#client, [this.#spec], { timeoutMs: CALL_MS_MAX });
-    const endMs = performance.now() + CALL_MS_MAX;
+    const { clock, timers } = this.#client.ports;
+    const endMs = clock.nowMs() + CALL_MS_MAX;
     for (await this.#reader.catchUp(); !this.#reader.hasTopic; await this.#reader.catchUp()) {
-      if (performance.now() > endMs)
-        throw new MoldauError('TIMED_OUT', `the topic ${this.#spec.name} has not appeared`);
-      await sleep(50);
+      if (clock.nowMs() > endMs) throw new MoldauError('TIMED_OUT', `the topic ${this.#spec.name} has not appeared`);
+      await sleep(timers, 50);
     }
   }
 
