@@ -1,5 +1,6 @@
 import type { Copiers } from './copiers.ts';
 import { type Command, otherSide, type Side } from './history.ts';
+import { unlessRefused } from './programs.ts';
 import { startCommand } from './shell.ts';
 import type { Stage } from './stage.ts';
 
@@ -18,6 +19,7 @@ export async function followSimpleAdvice(stage: Stage, copiers: Copiers, { side,
     if (line.includes('is paused')) await startCommand(stage, side, 'mirror resume dr').ended;
     if (line.includes('than the source, by these ACLs')) await deleteAcls(stage, side, line);
     if (line.includes('Remove them in the source too')) await deleteAcls(stage, otherSide(side), line);
+    if (/users were removed.*Remove them in the source too/.test(line)) await deleteUsers(stage, otherSide(side), line);
   }
 }
 
@@ -45,5 +47,13 @@ async function deleteAcls(stage: Stage, side: Side, line: string): Promise<void>
     stage.note('advice is followed: an ACL is deleted', `${text} in ${side}`);
     const filter = { principal, resourceName, permission: 'allow' } as const;
     await stage.world[side].admin.deleteAcls([filter], { timeoutMs: 120_000 });
+  }
+}
+
+async function deleteUsers(stage: Stage, side: Side, line: string): Promise<void> {
+  for (const [user] of line.matchAll(/login\d+/g)) {
+    stage.note('advice is followed: a user is deleted', `${user} in ${side}`);
+    for (const password of stage.history.passwords) if (password.user === user) password.doubtedMs ??= stage.nowMs;
+    await unlessRefused(() => stage.world[side].admin.deleteUsers([user], { timeoutMs: 120_000 }));
   }
 }

@@ -1,15 +1,17 @@
-/** `CARELESS_SEEDS=7-9` selects seeds, and prints what they have exercised (docs/design/simulation.md#careless-operators). */
+/** `CARELESS_SEEDS=7-9,1007` selects seeds, and prints what they have exercised (docs/design/simulation.md#careless-operators). */
 import { env, stdout } from 'node:process';
 import { sampled } from '@moldau/sim-host/test-tier';
 import { afterAll, expect, test } from 'vitest';
 import { violationsOf } from './checkers/index.ts';
 import { exercised } from './coverage.ts';
-import { runSeed, transcript } from './run-seed.ts';
+import { FIRST_BUSY_SEED, type Run, runSeed, transcript } from './run-seed.ts';
 
 const SELECTED = env['CARELESS_SEEDS'];
-const [FIRST = 1, LAST = FIRST] = (SELECTED ?? '1-500').split('-').map(Number);
-const SEEDS = Array.from({ length: LAST - FIRST + 1 }, (_, index) => FIRST + index);
-const FIXED = [8, 16, 35, 110, 166, 217, 255, 272, 283, 317, 351, 357, 584];
+const SEEDS = (SELECTED ?? `1-250,${FIRST_BUSY_SEED}-${FIRST_BUSY_SEED + 249}`).split(',').flatMap((range) => {
+  const [first = 1, last = first] = range.split('-').map(Number);
+  return Array.from({ length: last - first + 1 }, (_, index) => first + index);
+});
+const FIXED = [8, 16, 35, 110, 166, 217, 255, 272, 283, 317, 351, 357, 584, 1003];
 /** Seeds in which every command is refused would pass all checkers. */
 const REQUIRED = [
   'mirror failover ends with 0',
@@ -18,21 +20,31 @@ const REQUIRED = [
   'a failover or failback runs beside another',
   'a count is checked: N',
   'a revocation is checked',
+  'a record is committed in the west',
+  'a job is finished in the west',
+  'a schema is registered in the west',
+  'a transfer commits in the west',
+  'sums are checked',
+  'a password is checked after a failover',
+  'a revoked password is checked',
 ];
 
 const counts = new Map<string, number>();
+let last: { readonly seed: number; readonly run: Run } | undefined;
 
 test.each(SELECTED ? SEEDS : sampled([...new Set([...FIXED, ...SEEDS])], FIXED.length))(
   'careless operators: seed %i',
   async (seed) => {
     const run = await runSeed(seed);
+    last = { seed, run };
     for (const what of ['seeds', ...exercised(run)]) counts.set(what, (counts.get(what) ?? 0) + 1);
     expect(violationsOf(run.history), transcript(run)).toEqual([]);
   },
 );
 
 test('careless operators: a seed takes the same course each time', async () => {
-  const [first, second] = [await runSeed(FIRST), await runSeed(FIRST)];
+  const { seed, run: first } = last ?? { seed: FIRST_BUSY_SEED, run: await runSeed(FIRST_BUSY_SEED) };
+  const second = await runSeed(seed);
   expect([second.traceHash, transcript(second)]).toEqual([first.traceHash, transcript(first)]);
 });
 

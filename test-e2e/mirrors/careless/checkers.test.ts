@@ -2,7 +2,19 @@ import { expect, test } from 'vitest';
 import { REPORT_MS } from './checkers/counts.ts';
 import { FENCE_MS } from './checkers/forced.ts';
 import { CHECKERS } from './checkers/index.ts';
-import { type Command, emptyHistory, type History, otherSide, SIDES, type Side, type Write } from './history.ts';
+import { UNSURE_MS } from './checkers/jobs.ts';
+import { SPREAD_MS } from './checkers/users.ts';
+import {
+  type Audit,
+  type Command,
+  emptyAudit,
+  emptyHistory,
+  type History,
+  otherSide,
+  SIDES,
+  type Side,
+  type Write,
+} from './history.ts';
 
 /** Each step of a story takes 10 ms. */
 type Step = (history: History, atMs: number) => unknown;
@@ -71,14 +83,15 @@ const grant: Step = ({ rights }, atMs) =>
   rights.push({ user: 'User:ann', topic: TOPIC, allowed: SIDES.map((side) => ({ side, ...from(atMs) })) });
 const drop =
   (side: Side): Step =>
-  ({ rights }, endMs) => {
-    for (const span of rights.flatMap(({ allowed }) => allowed)) if (span.side === side) span.endMs = endMs;
+  ({ rights, passwords }, endMs) => {
+    for (const span of [...rights, ...passwords].flatMap(({ allowed }) => allowed))
+      if (span.side === side) span.endMs = endMs;
   };
 const revoke =
   (side: Side): Step =>
   (history, atMs) => {
     drop(side)(history, atMs);
-    for (const right of history.rights) right.revoked = { side, startMs: atMs, endMs: atMs };
+    for (const right of [...history.rights, ...history.passwords]) right.revoked = { side, startMs: atMs, endMs: atMs };
   };
 const regain: Step = ({ rights }, atMs) => rights[0]?.allowed.push({ side: 'west', ...from(atMs) });
 const REVOKED = [grant, east, revoke('east'), east];
@@ -94,6 +107,50 @@ const end =
     history.ending = { standby, probedMs, partitions };
   };
 const HEALTHY = [end('west'), east, copy];
+
+const audit =
+  (found: Partial<Audit>): Step =>
+  (history) => {
+    history.audit = { ...emptyAudit(), ...history.audit, ...found };
+  };
+const deliver =
+  (list: 'reads' | 'jobRuns', side: Side, isDone = true): Step =>
+  (history, atMs) =>
+    history[list].push({ side, atMs, topic: TOPIC, value: 'v', ...(isDone && { doneMs: atMs + 1 }) });
+const [readEast, readWest] = [deliver('reads', 'east'), deliver('reads', 'west')];
+const [runEast, runWest] = [deliver('jobRuns', 'east'), deliver('jobRuns', 'west')];
+const kill: Step = ({ programKills }, atMs) => programKills.push(atMs);
+
+const setPassword =
+  (...sides: readonly Side[]): Step =>
+  ({ passwords }, atMs) =>
+    passwords.push({
+      user: 'ann',
+      topic: TOPIC,
+      iterations: 4_096,
+      allowed: sides.map((side) => ({ side, ...from(atMs) })),
+      granted: { side: 'east', startMs: atMs, endMs: atMs },
+    });
+const doubt: Step = ({ passwords }, doubtedMs) => passwords.map((each) => Object.assign(each, { doubtedMs }));
+const UNCOPIED_USER = [east, setPassword('east'), east, SPREAD_MS];
+
+const register =
+  (side: Side, id: number, schema: string): Step =>
+  ({ registrations }, atMs) =>
+    registrations.push({ side, atMs, id, schema });
+const serves = (inEast: readonly string[], inWest: readonly string[]): Step =>
+  audit({ schemas: { east: new Map(inEast.entries()), west: new Map(inWest.entries()) } });
+
+const transfer =
+  (side: Side, isAcknowledged = true): Step =>
+  ({ transfers }, atMs) =>
+    transfers.push({ side, atMs, id: 0, isAcknowledged });
+const entries = (...amounts: readonly number[]): Step =>
+  audit({ entries: amounts.map((amount) => ({ transfer: 0, account: 'ann', amount })) });
+const warned = type('west', 'failover dr --force', { err: 'transactions of producer 7 may be split' });
+const sums = (sum: number, ...transfers: readonly number[]): Step =>
+  audit({ balances: new Map([['ann', { sum, transfers }]]) });
+const refusal: Step = ({ refusals }, atMs) => refusals.push({ side: 'west', atMs, message: 'cannot start' });
 
 /** For each rule and each exception: a story that passes, and a close one that fails. A number is a wait in ms. */
 const STORIES: Record<keyof typeof CHECKERS, Record<string, readonly [passes: Story, fails: Story]>> = {
@@ -277,6 +334,10 @@ const STORIES: Record<keyof typeof CHECKERS, Record<string, readonly [passes: St
       [...REVOKED, forced, west],
       [...REVOKED, drop('west'), forced, regain, west],
     ],
+    'a password is a right too': [
+      [setPassword(...SIDES), east, revoke('east'), east, drop('west'), west],
+      [setPassword(...SIDES), east, revoke('east'), east, west],
+    ],
     'an old source learns it only by a failback': [
       [grant, forced, west, revoke('west'), west, east],
       [grant, forced, west, revoke('west'), west, failback, east],
@@ -295,6 +356,139 @@ const STORIES: Record<keyof typeof CHECKERS, Record<string, readonly [passes: St
       [end('west', ['west', 'app.u']), east, copy],
       [end('west', ['east', 'app.u']), east, copy],
     ],
+  },
+  commitsHold: {
+    'a record without a commit may be read again': [
+      [deliver('reads', 'east', false), planned, readWest],
+      [readEast, planned, readWest],
+    ],
+    'a forced failover loses commits before it': [
+      [readEast, forced, readWest],
+      [readEast, readWest, forced],
+    ],
+    'it loses only those of the old source': [
+      [forced, readEast, readWest],
+      [forced, readWest, readWest],
+    ],
+    'it loses none after the fence': [
+      [forced, readEast, failback, readEast],
+      [forced, failback, readEast, readEast],
+    ],
+  },
+  groupSkipsNothing: {
+    'not even after a forced failover': [
+      [readEast, forced, audit({ records: ['v'] })],
+      [readEast, forced, audit({ records: ['v', 'w'] })],
+    ],
+  },
+  finishedJobsStayFinished: {
+    'only a forced failover repeats a job': [
+      [runEast, forced, runWest],
+      [runEast, planned, runWest],
+    ],
+    'a fault loses only the last acknowledgements': [
+      [runEast, UNSURE_MS - 100, cut, runEast],
+      [runEast, UNSURE_MS, cut, runEast],
+    ],
+    'so does the end of the worker': [
+      [runEast, kill, runEast],
+      [runEast, UNSURE_MS, kill, runEast],
+    ],
+  },
+  noJobIsLost: {
+    'an attempt is not enough': [
+      [runEast, forced, audit({ jobs: ['v'] })],
+      [deliver('jobRuns', 'east', false), forced, audit({ jobs: ['v'] })],
+    ],
+  },
+  passwordsStay: {
+    'the next side in use has it': [
+      [east, setPassword(...SIDES), east, SPREAD_MS, planned, west],
+      [...UNCOPIED_USER, planned, west],
+    ],
+    'a forced failover may lose it': [
+      [...UNCOPIED_USER, forced, west],
+      [...UNCOPIED_USER, west, forced],
+    ],
+    'it holds until somebody revokes it': [
+      [...UNCOPIED_USER, doubt, drop('east'), east],
+      [...UNCOPIED_USER, drop('east'), east],
+    ],
+    'it counts only on the side in use': [
+      [east, setPassword('east'), SPREAD_MS, west],
+      [...UNCOPIED_USER, west],
+    ],
+  },
+  idMeansOneSchema: {
+    'not even a forced failover gives it out twice': [
+      [register('east', 0, 'a'), forced, register('west', 1, 'b')],
+      [register('east', 0, 'a'), forced, register('west', 0, 'b')],
+    ],
+    'each registry serves that schema': [
+      [register('east', 0, 'a'), serves(['a'], [])],
+      [register('east', 0, 'a'), serves(['a'], ['b'])],
+    ],
+  },
+  schemasStay: {
+    'both registries have it': [
+      [register('east', 0, 'a'), serves(['a'], ['a'])],
+      [register('east', 0, 'a'), serves(['a'], [])],
+    ],
+    'a forced failover loses only those of the old source': [
+      [forced, register('east', 0, 'a'), serves([], [])],
+      [forced, register('west', 0, 'a'), serves([], [])],
+    ],
+  },
+  transfersAreWhole: {
+    'a planned failover splits none': [
+      [transfer('east'), planned, entries(-5, 5)],
+      [transfer('east'), planned, entries(-5)],
+    ],
+    'only one without an acknowledgement may be absent': [
+      [transfer('east', false), entries()],
+      [transfer('east'), entries()],
+    ],
+    'a forced failover loses only those of the old source': [
+      [forced, transfer('east'), entries()],
+      [forced, transfer('west'), entries()],
+    ],
+    'it warns of a split': [
+      [transfer('east'), warned, entries(-5)],
+      [transfer('east'), forced, entries(-5)],
+    ],
+    'a killed command cannot warn': [
+      [transfer('east'), type('west', 'failover dr --force', { code: undefined }), entries(-5)],
+      [transfer('east'), type('west', 'failover dr', { code: undefined }), entries(-5)],
+    ],
+    'nothing is stored twice': [
+      [transfer('east'), warned, entries(-5, 5)],
+      [transfer('east'), warned, entries(-5, 5, -5, 5)],
+    ],
+  },
+  sumsAgree: {
+    'no entry is skipped': [
+      [transfer('east'), planned, entries(5), sums(5, 0)],
+      [transfer('east'), planned, entries(5)],
+    ],
+    'only a forced failover adds one twice': [
+      [transfer('east'), forced, entries(5), sums(10, 0, 0)],
+      [transfer('east'), planned, entries(5), sums(10, 0, 0)],
+    ],
+    'an entry after the fence counts once': [
+      [forced, transfer('west'), failback, entries(5), sums(10, 0, 0)],
+      [forced, failback, transfer('west'), entries(5), sums(10, 0, 0)],
+    ],
+    'an aborted entry does not count': [
+      [transfer('east', false), entries(), sums(0)],
+      [transfer('east', false), entries(), sums(5, 0)],
+    ],
+    'the sum is that of its entries': [
+      [transfer('east'), entries(5), sums(5, 0)],
+      [transfer('east'), entries(5), sums(6, 0)],
+    ],
+  },
+  applicationGoesOn: {
+    'also after a forced failover': [[forced], [forced, refusal]],
   },
 };
 

@@ -1,6 +1,9 @@
 import { printedCounts } from './checkers/counts.ts';
 import { isBinding } from './checkers/rights.ts';
-import { type Command, commandsOf, isForced, overlap } from './history.ts';
+import { miscounts } from './checkers/streams.ts';
+import { brokenTransfers } from './checkers/transactions.ts';
+import { writesUnder } from './checkers/users.ts';
+import { type Command, commandsOf, type History, isForced, overlap } from './history.ts';
 import type { Run } from './run-seed.ts';
 
 /** Names each thing that a seed has exercised, as often as it has. */
@@ -26,6 +29,32 @@ export function* exercised({ history, events }: Run): Generator<string> {
     yield 'a record is acknowledged';
     if (stays.some((stay) => stay.topic !== topic)) yield 'a record is saved';
   }
+  yield* exercisedBusiness(history);
+}
+
+function* exercisedBusiness(history: History): Generator<string> {
+  for (const [what, acts] of Object.entries({
+    'a record is committed': history.reads.filter(({ doneMs }) => doneMs !== undefined),
+    'a job is finished': history.jobRuns.filter(({ doneMs }) => doneMs !== undefined),
+    'a schema is registered': history.registrations,
+    'a transfer commits': history.transfers.filter(({ isAcknowledged }) => isAcknowledged),
+  }))
+    for (const { side } of acts) yield `${what} in the ${side}`;
+  for (const password of history.passwords) {
+    if (isBinding(history, password)) yield 'a revoked password is checked';
+    if (writesUnder(history, password).some(({ side }) => side !== password.granted?.side))
+      yield 'a password is checked after a failover';
+  }
+  if (history.audit === undefined) return;
+  if (history.audit.balances.size > 0) yield 'sums are checked';
+  // Several commands can be one failover. The first that may have done a harm stands for it.
+  const causes = (harms: Iterable<{ readonly forced: readonly Command[] }>): Set<Command> =>
+    new Set(
+      [...harms].flatMap(({ forced }) => forced.toSorted((left, right) => left.startMs - right.startMs)[0] ?? []),
+    );
+  for (const _ of causes(brokenTransfers(history).filter(({ found }) => found === 'split')))
+    yield 'a forced failover splits a transfer';
+  for (const _ of causes(miscounts(history))) yield 'a forced failover leaves sums wrong';
 }
 
 function kindOf(command: Command): string {

@@ -1,7 +1,15 @@
-/** What happened in one seed. It comes from the brokers' logs and metadata, and not from the code of mirrors. */
+/** What happened in one seed. It comes from programs and the brokers' logs and metadata, and not from the code of mirrors. */
 
 export const SIDES = ['east', 'west'] as const;
 export type Side = (typeof SIDES)[number];
+
+/** The topics of a busy seed. Operators never name them, so only a failover of the whole mirror moves them. */
+export const TOPICS = {
+  jobs: 'app.jobs',
+  schemas: 'app.schemas',
+  entries: 'app.entries',
+  balances: 'app.balances',
+} as const;
 
 /** Virtual time. What has not ended has an infinite end. */
 export interface Span {
@@ -40,12 +48,73 @@ export interface Command extends Span {
   err: string;
 }
 
-/** The only right of a user: to read one topic. It is never granted again after its revocation. */
+/** An ACL that lets a user read one topic, or a password. It is never granted again after its revocation. */
 export interface Right {
   readonly user: string;
+  /** The right counts on the side that accepts records in this topic. */
   readonly topic: string;
   readonly allowed: (Span & { readonly side: Side })[];
   revoked?: Span & { readonly side: Side };
+}
+
+/** A password of a SCRAM user. A new password revokes it, and so does the deletion of the user. */
+export interface Password extends Right {
+  /** No other password has the same number, so it tells which one a cluster has. */
+  readonly iterations: number;
+  granted?: Span & { readonly side: Side };
+  /** When somebody began to revoke it, with whatever outcome. */
+  doubtedMs?: number;
+}
+
+/** Something that a program has done, while its client used this side. */
+export interface Act {
+  readonly side: Side;
+  readonly atMs: number;
+}
+
+/** A record that a member of the group or a worker has got. */
+export interface Delivery extends Act {
+  readonly topic: string;
+  readonly value: string;
+  /** When its commit was confirmed, or its handler has returned. */
+  doneMs?: number;
+}
+
+/** A transaction with a debit and a credit. */
+export interface Transfer extends Act {
+  readonly id: number;
+  isAcknowledged: boolean;
+}
+
+/** One half of a transfer. */
+export interface Entry {
+  readonly transfer: number;
+  readonly account: string;
+  readonly amount: number;
+}
+
+/** What the stream application knows of an account. */
+export interface Balance {
+  readonly sum: number;
+  /** Those that it has added, as often as it has. */
+  readonly transfers: readonly number[];
+}
+
+/** A schema to which a registry has given an id. */
+export interface Registration extends Act {
+  readonly id: number;
+  readonly schema: string;
+}
+
+/** What clients read in the source in the end, with `read_committed`. */
+export interface Audit {
+  /** Values of the topics that the group reads. */
+  readonly records: string[];
+  readonly jobs: string[];
+  readonly entries: Entry[];
+  readonly balances: Map<string, Balance>;
+  /** What the registry of each side has under each id that was given out. */
+  readonly schemas: Record<Side, Map<number, string>>;
 }
 
 /** The state after an operator has followed all advice. */
@@ -64,15 +133,32 @@ export interface History {
   readonly markers: Write[];
   readonly commands: Command[];
   readonly rights: Right[];
-  /** The times in which the sites could not reach each other, or a broker its controller. */
+  readonly passwords: Password[];
+  readonly reads: Delivery[];
+  readonly jobRuns: Delivery[];
+  readonly transfers: Transfer[];
+  readonly registrations: Registration[];
+  /** Each time that the stream application has refused to start. */
+  readonly refusals: (Act & { readonly message: string })[];
+  /** When the machine of the group's member and the worker was killed. */
+  readonly programKills: number[];
+  /** The times in which a link between machines was cut, or a node was down. */
   readonly cuts: Span[];
   /** The times in which a copier into this side was running, and not frozen. */
   readonly copiers: (Span & { readonly side: Side })[];
   ending?: Ending;
+  audit?: Audit;
 }
 
 export function emptyHistory(): History {
-  return { writes: [], markers: [], commands: [], rights: [], cuts: [], copiers: [] };
+  return {
+    ...{ writes: [], markers: [], commands: [], rights: [], passwords: [], cuts: [], copiers: [] },
+    ...{ reads: [], jobRuns: [], transfers: [], registrations: [], refusals: [], programKills: [] },
+  };
+}
+
+export function emptyAudit(): Audit {
+  return { records: [], jobs: [], entries: [], balances: new Map(), schemas: { east: new Map(), west: new Map() } };
 }
 
 export function otherSide(side: Side): Side {
@@ -138,4 +224,12 @@ export function writeText({ side, topic, partition, offset, atMs }: Write): stri
 
 export function commandText({ side, line, startMs, endMs }: Command): string {
   return `"${line}" (${side}, ${Math.round(startMs)} to ${Math.round(endMs)} ms)`;
+}
+
+export function deliveryText({ value, side, atMs }: Delivery): string {
+  return `${value} (${side}, ${Math.round(atMs)} ms)`;
+}
+
+export function transferText({ id, side, atMs }: Transfer): string {
+  return `transfer ${id} (${side}, ${Math.round(atMs)} ms)`;
 }

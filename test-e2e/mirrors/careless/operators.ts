@@ -2,6 +2,7 @@ import { failbackLine, followSimpleAdvice } from './advice.ts';
 import type { Copiers } from './copiers.ts';
 import { type Command, hasReversed, otherSide, SIDES, type Side } from './history.ts';
 import type { Programs } from './programs.ts';
+import { restartNode, restartSite } from './restarts.ts';
 import { type Job, type OnRequest, startCommand } from './shell.ts';
 import type { Stage } from './stage.ts';
 
@@ -93,7 +94,11 @@ export class Operators {
     if (this.#typed.length > 0 && stage.random.chance(0.25)) return stage.any(this.#typed);
     const side = stage.random.chance(0.5) ? otherSide(this.#programs.sideInUse) : stage.any(SIDES);
     if (this.#may.delete && stage.random.chance(0.3)) return [stage.any(SIDES), 'mirror delete dr'];
-    const edit = stage.any(['--topics app.*', '--topics app.*,extra', '--topics *', '--groups billing', '--no-quotas']);
+    const edit = stage.any([
+      ...[stage.topics, `${stage.topics},extra`, '*'].map((topics) => `--topics ${topics}`),
+      `--groups billing${stage.isBusy ? ',app.*' : ''}`,
+      '--no-quotas',
+    ]);
     const line = stage.any([
       this.#failover(),
       failbackLine(stage, side),
@@ -154,6 +159,14 @@ export class Operators {
       () => this.#copiers.kill(side),
       () => this.#copiers.freeze(side),
       () => this.#copiers.add(side),
+      ...(stage.isBusy
+        ? [
+            () => stage.cutCopiers(side),
+            () => this.#pending.push(restartNode(stage, stage.any(SIDES))),
+            () => this.#pending.push(restartNode(stage, stage.any(SIDES))),
+            () => this.#pending.push(restartSite(stage, otherSide(side))),
+          ]
+        : []),
     ])();
   }
 

@@ -1,19 +1,20 @@
 import { Client, MoldauError, string } from '@moldau/client';
 import { type Right, SIDES, type Side } from './history.ts';
 import type { Stage } from './stage.ts';
-import { topicsOf } from './witness.ts';
+import type { Witness } from './witness.ts';
 
 /** Days pass in a seed, and no record may expire. */
-const KEPT = { 'retention.ms': '-1' };
+export const KEPT = { 'retention.ms': '-1' };
 const FIRST_TOPICS = [
   { name: 'app.orders', partitions: 2, configs: KEPT },
   { name: 'app.table', partitions: 1, configs: { ...KEPT, 'cleanup.policy': 'compact' } },
   { name: 'extra', partitions: 1, configs: KEPT },
 ];
+const NEW_TOPIC = 'app.new';
 const NEW_TOPICS_MAX = 3;
 const PARTITIONS_MAX = 3;
-const CALL = { timeoutMs: 3_000 };
-const RECORDS = { key: string(), value: string(), compression: 'none' } as const;
+export const CALL = { timeoutMs: 3_000 };
+export const RECORDS = { key: string(), value: string(), compression: 'none' } as const;
 const RESOURCES = [
   { resourceName: 'app.orders', patternType: 'literal' },
   { resourceName: 'app.', patternType: 'prefixed' },
@@ -101,14 +102,14 @@ export class Programs {
 
   async #createTopic(side: Side): Promise<void> {
     if (this.#newTopics === NEW_TOPICS_MAX) return;
-    const topic = `app.new${this.#newTopics++}`;
+    const topic = `${NEW_TOPIC}${this.#newTopics++}`;
     await this.#clients[side].admin().createTopics([{ name: topic, partitions: 1, configs: KEPT }], CALL);
     this.#stage.note('a topic is created', `${topic} in ${side}`);
     await this.#send(this.#producers[side], { topic, partition: 0 });
   }
 
   async #addPartition(side: Side): Promise<void> {
-    const { name, partitions } = this.#stage.any(topicsOf(this.#stage.world, side));
+    const { name, partitions } = this.#stage.any(this.#topicsIn(side));
     // The table is compacted, and would refuse.
     if (partitions === PARTITIONS_MAX || this.#stage.random.chance(0.5) || name === 'app.table') return;
     await this.#clients[side].admin().createPartitions([{ name, partitions: partitions + 1 }], CALL);
@@ -172,8 +173,14 @@ export class Programs {
     });
   }
 
+  #topicsIn(side: Side): ReturnType<Witness['topicsOf']> {
+    return this.#stage.witness
+      .topicsOf(this.#stage.world, side)
+      .filter(({ name }) => name.startsWith(NEW_TOPIC) || FIRST_TOPICS.some((topic) => topic.name === name));
+  }
+
   #placesIn(side: Side): Place[] {
-    return topicsOf(this.#stage.world, side).flatMap(({ name: topic, partitions: length }) =>
+    return this.#topicsIn(side).flatMap(({ name: topic, partitions: length }) =>
       Array.from({ length }, (_, partition) => ({ topic, partition })),
     );
   }
@@ -191,7 +198,7 @@ function aclOf({ user }: Right, resource: (typeof RESOURCES)[number]) {
 }
 
 /** Programs also try the side that is closed. The history has what succeeded. */
-async function unlessRefused(step: () => Promise<void>): Promise<void> {
+export async function unlessRefused(step: () => Promise<unknown>): Promise<void> {
   try {
     await step();
   } catch (error) {

@@ -66,13 +66,13 @@ export class Recovery {
 
   /** Only after somebody has deleted the mirror, which a failback needs. */
   async #createAgain(): Promise<void> {
-    const { history, world } = this.#stage;
+    const { history, topics } = this.#stage;
     const deletions = commandsOf(history, 'delete').filter(({ code }) => code !== 1);
     const takeover = history.markers.findLast(({ topic }) => topic === 'app.table');
     if (!deletions.some(({ side }) => side === takeover?.side) || takeover === undefined) return;
     const side = otherSide(takeover.side);
     await this.#typeAfterExports(side, 'mirror delete dr');
-    await this.#typeAfterExports(side, `mirror create dr --source ${world[takeover.side].kafka.join()} --topics app.*`);
+    await this.#typeAfterExports(side, this.#stage.createLine(side, topics));
   }
 
   /** Exports and deletes each topic for which the command asks that, and repeats the command. */

@@ -1,8 +1,10 @@
 import { MirrorWorld } from '../../../packages/services/mirror/test/simulated-cluster/mirror-world.ts';
+import { WORLD } from '../../../packages/services/mirror/test/simulated-cluster/rights.ts';
+import { Business } from './business/business.ts';
 import { adviceLeadsToAMirror } from './checkers/ending.ts';
 import { revokedStaysRevoked } from './checkers/rights.ts';
 import { Copiers } from './copiers.ts';
-import { type History, hasGot, SIDES } from './history.ts';
+import { type History, hasGot, otherSide, SIDES } from './history.ts';
 import { Operators } from './operators.ts';
 import { Programs } from './programs.ts';
 import { Recovery } from './recovery.ts';
@@ -12,6 +14,9 @@ import { Witness } from './witness.ts';
 
 /** Time in which a healthy mirror copies a new topic with its records, and a revocation. */
 const COPY_MS = 8_000;
+
+/** Lower seeds have only records and ACLs. They are quicker, and their operators get further. */
+export const FIRST_BUSY_SEED = 1_001;
 
 export interface Run {
   readonly history: History;
@@ -35,11 +40,11 @@ export async function runSeed(seed: number): Promise<Run> {
     {
       seed,
       brokers: seed % 5 === 0 ? 2 : 1,
-      superUsers: { east: ['User:ANONYMOUS'], west: ['User:ANONYMOUS'] },
+      ...WORLD,
       brokerConfig: ({ world, host }) => ({ logObserver: witness.observer(world, host), log: {} }),
     },
     async (world) => {
-      const stage = new Stage(world, witness);
+      const stage = new Stage(world, witness, seed >= FIRST_BUSY_SEED);
       await play(stage);
       resolve({ history: stage.history, events: stage.events, traceHash: world.scheduler.traceHash });
     },
@@ -51,7 +56,8 @@ async function play(stage: Stage): Promise<void> {
   const { world, history } = stage;
   const [programs, copiers] = [new Programs(stage), new Copiers(stage)];
   await programs.prepare();
-  const line = `mirror create dr --source ${world.east.kafka.join()} --topics ${stage.any(['*', 'app.*'])}`;
+  const business = stage.isBusy ? await Business.open(stage) : undefined;
+  const line = stage.createLine('west', stage.any(['*', stage.topics]));
   const created = await startCommand(stage, 'west', line).ended;
   if (created.code !== 0) throw new Error(created.err);
   copiers.ensure('west');
@@ -65,6 +71,7 @@ async function play(stage: Stage): Promise<void> {
 
   const careless = new Operators(stage, copiers, programs).run().then(() => stage.pause(500, 2_000));
   await Promise.all([programs.run(), careless.then(() => programs.stop())]);
+  business?.kill();
 
   const standby = await new Recovery(stage, copiers).run();
   const probedMs = stage.nowMs;
@@ -75,6 +82,7 @@ async function play(stage: Stage): Promise<void> {
     await world.sleep(1_000);
     stage.witness.noteRights(world);
   } while (stage.nowMs < probedMs + COPY_MS && !isSettled());
+  if (standby !== undefined) await business?.audit(otherSide(standby));
 }
 
 /** Returns the commands with their output, the faults, and each change of the side that writes to a topic. */

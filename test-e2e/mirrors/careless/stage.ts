@@ -1,6 +1,6 @@
 import type { Machine } from '@moldau/sim';
 import type { MirrorWorld } from '../../../packages/services/mirror/test/simulated-cluster/mirror-world.ts';
-import { type History, otherSide, type Side } from './history.ts';
+import { type History, otherSide, type Side, type Span } from './history.ts';
 import type { Witness } from './witness.ts';
 
 export type Ports = MirrorWorld['ports'];
@@ -15,12 +15,16 @@ export class Stage {
   readonly random: MirrorWorld['random'];
   /** What the history does not show, for the transcript and the coverage. */
   readonly events: { readonly atMs: number; readonly what: string; readonly detail: string }[] = [];
+  /** Whether the seed also has a business (`business/`), and restarts of nodes. */
+  readonly isBusy: boolean;
   readonly #machines = new Map<Machine<unknown>, Side>();
+  readonly #openCuts: Span[] = [];
   readonly #distanceMs: number;
   #wallOffsetMs = 0;
   #isCut = false;
 
-  constructor(world: MirrorWorld, witness: Witness) {
+  constructor(world: MirrorWorld, witness: Witness, isBusy: boolean) {
+    this.isBusy = isBusy;
     this.world = world;
     this.witness = witness;
     this.history = witness.history;
@@ -30,6 +34,16 @@ export class Stage {
 
   get nowMs(): number {
     return this.world.scheduler.nowMs;
+  }
+
+  /** The topics that each selection of the mirror includes. */
+  get topics(): string {
+    return this.isBusy ? 'app.*,dlq.*' : 'app.*';
+  }
+
+  createLine(side: Side, topics: string): string {
+    const source = this.world[otherSide(side)].kafka.join();
+    return `mirror create dr --source ${source} --topics ${topics}${this.isBusy ? ' --users' : ''}`;
   }
 
   any<const T>(items: readonly T[]): T {
@@ -72,7 +86,7 @@ export class Stage {
     this.#isCut = true;
     for (const [{ host, running }, side] of this.#machines)
       if (running) this.world.cut(host, this.world[otherSide(side)]);
-    this.history.cuts.push({ startMs: this.nowMs, endMs: Infinity });
+    this.#beginCut();
     this.note('the sites are cut');
   }
 
@@ -80,12 +94,28 @@ export class Stage {
   cutBroker(side: Side): void {
     const { host } = this.any(this.world[side].brokers);
     this.world.network.partition(host, `${side}-controller`);
-    this.history.cuts.push({ startMs: this.nowMs, endMs: Infinity });
+    this.#beginCut();
     this.note('a broker is cut from its controller', host);
   }
 
+  /** The copies of the partitions that this broker leads fall behind the others. */
+  cutCopiers(side: Side): void {
+    const { host } = this.any(this.world[otherSide(side)].brokers);
+    for (const machine of this.#machines.keys())
+      if (machine.running && machine.host.startsWith(`${side}-copier`))
+        this.world.network.partition(machine.host, host);
+    this.#beginCut();
+    this.note('the copiers are cut from a broker', host);
+  }
+
+  #beginCut(): void {
+    const cut = { startMs: this.nowMs, endMs: Infinity };
+    this.history.cuts.push(cut);
+    this.#openCuts.push(cut);
+  }
+
   heal(): void {
-    const open = this.history.cuts.filter(({ endMs }) => endMs === Infinity);
+    const open = this.#openCuts.splice(0);
     if (open.length === 0) return;
     this.#isCut = false;
     this.world.network.healAll();

@@ -1,4 +1,5 @@
 import {
+  type Act,
   type Command,
   commandsOf,
   concerns,
@@ -16,9 +17,23 @@ export const FENCE_MS = 15_000;
 
 /** Returns the times in which a forced failover of the topic to this side may leave the other side writable. */
 export function unfencedSpans(history: History, side: Side, topic: string): Span[] {
-  return commandsOf(history, 'failover')
-    .filter((each) => each.side === side && isForced(each) && concerns(each, topic) && !wasRefused(each))
-    .map((each) => ({ startMs: each.startMs, endMs: fenceDueMs(history, each) }));
+  return forcedTo(history, side, topic).map((each) => ({ startMs: each.startMs, endMs: fenceDueMs(history, each) }));
+}
+
+/**
+ * Returns the forced failovers that may have lost what a program did in a topic: those that left its side before
+ * `untilMs`, and had not yet fenced that side when the program acted.
+ */
+export function forcedAfter(history: History, { side, atMs }: Act, topic: string, untilMs = Infinity): Command[] {
+  return forcedTo(history, otherSide(side), topic).filter(
+    (each) => each.startMs <= untilMs && atMs <= fenceDueMs(history, each),
+  );
+}
+
+function forcedTo(history: History, side: Side, topic: string): Command[] {
+  return commandsOf(history, 'failover').filter(
+    (each) => each.side === side && isForced(each) && concerns(each, topic) && !wasRefused(each),
+  );
 }
 
 /** Whether the command has said that it changed nothing. */
