@@ -18,6 +18,7 @@ import {
   type Outcome,
   ROLES,
   type Role,
+  type Step,
   type View,
   waiting,
   working,
@@ -37,7 +38,8 @@ export interface Decision {
 const SILENT = 'the cluster does not answer';
 const SETTLED: Outcome = { phase: 'Settled', message: 'all nodes are ready, and as the values declare them' };
 
-export function decide(view: View): Decision {
+/** @param denied the steps that Kubernetes has refused in this round. They have changed nothing, and give way to the next. */
+export function decide(view: View, denied: readonly Step[] = []): Decision {
   const { sets, cluster, nowMs } = view;
   const wish =
     view.wish?.replaces === sets.broker.declared.checksum && view.wish.untilMs > nowMs ? view.wish : undefined;
@@ -65,16 +67,22 @@ export function decide(view: View): Decision {
     // A new template may lack shards or voters that are still needed.
     leaving ?? rollOut(view),
     cluster && unregisterBrokers(cluster, sets.broker, goalOf(view, 'broker')),
-  ];
+  ].filter((each) => !denied.some((step) => each?.step && targetOf(each.step) === targetOf(step)));
   const outcome = next.find((each) => each?.step) ?? next.find(Boolean) ?? settled(view);
   const { phase, message } = mostUrgent([delayed, leaving]) ?? SETTLED;
   return {
     outcome,
     holds,
     spare: byRole((role) => sparePod(view, role)),
-    notes: nextNotes(view, needed, outcome),
+    notes: nextNotes(view, needed, outcome.step ? [...denied, outcome.step] : denied),
     answer: wish && { startedMs: wish.startedMs, phase, message },
   };
+}
+
+/** Two steps with one target are the same request, for different reasons. */
+function targetOf(step: Step): string {
+  if (step.kind === 'replace') return step.pod.name;
+  return step.kind === 'scale' ? step.set.name : step.kind;
 }
 
 /** The operator never raises the level, because that ends the way back. */
@@ -120,22 +128,29 @@ function correctCount({ sets, notes, cluster }: View, role: Role, needed: number
   return undefined;
 }
 
-function nextNotes(view: View, needed: Notes['needed'], { step }: Outcome): Notes {
+/** Whether a later round can undo the step only with its note. */
+export function needsNote({ kind }: Step): boolean {
+  return kind === 'cordon' || kind === 'scale';
+}
+
+/** The notes of denied steps stay, or each round would store and withdraw them. */
+function nextNotes(view: View, needed: Notes['needed'], steps: readonly Step[]): Notes {
   const { sets, notes, cluster } = view;
   // A broker with older metadata may not show a cordon yet, so a note ends only with the broker or with its undoing.
   const kept = notes.cordoned.filter((id) => cluster?.brokers.some(({ brokerId }) => brokerId === id) ?? true);
   const isUndone = (id: number): boolean =>
-    step?.kind === 'uncordon' &&
-    step.brokerIds.includes(id) &&
+    steps.some((step) => step.kind === 'uncordon' && step.brokerIds.includes(id)) &&
     !cluster?.brokers.some(({ brokerId, cordoned }) => brokerId === id && cordoned);
+  const added = steps.flatMap((step) => (step.kind === 'cordon' ? step.brokerIds : []));
   return {
-    cordoned: [...new Set([...kept.filter((id) => !isUndone(id)), ...(step?.kind === 'cordon' ? step.brokerIds : [])])],
+    cordoned: [...new Set([...kept.filter((id) => !isUndone(id)), ...added])],
     needed,
     downBefore: downBefore(view),
     isRestored: byRole((role) => {
       const set = sets[role];
       return (
-        (step?.kind === 'scale' && step.set === set) || (notes.isRestored[role] && set.replicas > set.declared.replicas)
+        steps.some((step) => step.kind === 'scale' && step.set === set) ||
+        (notes.isRestored[role] && set.replicas > set.declared.replicas)
       );
     }),
   };

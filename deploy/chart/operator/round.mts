@@ -1,22 +1,14 @@
 /**
  * One round of the operator: it looks, decides, sets the budgets, stores its notes, takes one step, and reports.
+ * A write that Kubernetes refuses is reported, and holds back only what depends on it.
  * Two operators may run at once. Each write names the version that it has seen, and the controllers reserve each stop.
  */
 import type { Cluster } from './cluster.mts';
-import { type Decision, decide } from './decide.mts';
+import { type Decision, decide, needsNote } from './decide.mts';
 import { ApiError, type Kubernetes } from './kubernetes.mts';
 import { declaredIn, imageOf, isWayBack, type Kinds, type Limit, nodeSetOf } from './resources.mts';
 import { ownBrokers } from './sites.mts';
-import {
-  type ClusterView,
-  NO_NOTES,
-  type Outcome,
-  ROLES,
-  type Role,
-  type Verdict,
-  type View,
-  waiting,
-} from './view.mts';
+import { type ClusterView, NO_NOTES, ROLES, type Role, type Step, type Verdict, type View, waiting } from './view.mts';
 
 /** The limit of an event's message. */
 const MESSAGE_LENGTH_MAX = 1024;
@@ -49,21 +41,20 @@ export async function runRound(api: Kubernetes, cluster: Cluster): Promise<Repor
 
 async function advance(api: Kubernetes, cluster: Cluster, before: Status): Promise<Report> {
   const [seen] = await Promise.allSettled([cluster.look()]);
-  const view = await look(api, before, seen.status === 'fulfilled' ? seen.value : undefined);
-  const { broker } = view.sets;
-  const exposed = view.cluster && broker.declared.outside ? ownBrokers(view.cluster, broker) : [];
-  const decision = decide({ ...view, unreachable: await cluster.addresses.faults(exposed) });
-  const { outcome, holds, spare, notes, answer } = decision;
+  const found = await look(api, before, seen.status === 'fulfilled' ? seen.value : undefined);
+  const { broker } = found.sets;
+  const exposed = found.cluster && broker.declared.outside ? ownBrokers(found.cluster, broker) : [];
+  const view = { ...found, unreachable: await cluster.addresses.faults(exposed) };
+  const decision = decide(view);
+  const { holds, spare, answer } = decision;
   // No step needs a budget, and the step may be the repair that ends the hold.
   const failures = {
     controller: await failureOfBudget(api, 'controller', decision),
     broker: await failureOfBudget(api, 'broker', decision),
   };
   const failed = ROLES.flatMap((role) => failures[role] ?? []);
-  // The hook needs the last known level, also in an outage.
-  const level = view.cluster?.levels && { metadataVersion: String(view.cluster.levels.inForce) };
-  const status = await store(api, before, { notes: JSON.stringify(notes), ...level });
-  const verdict = withFailures(await act(api, cluster, outcome), failed);
+  const { status, result, refusals } = await takeStep(api, cluster, view, before);
+  const verdict = withFailures(result, [...refusals, ...failed]);
   const { phase } = verdict;
   const message = verdict.message.slice(0, MESSAGE_LENGTH_MAX);
   const held = ROLES.filter((role) => holds[role] !== undefined && failures[role] === undefined);
@@ -124,7 +115,7 @@ async function failureOfBudget(api: Kubernetes, role: Role, decision: Decision):
 
 function withFailures({ phase, message }: Verdict, failures: readonly string[]): Verdict {
   if (phase === 'Settled' && failures.length > 0) return waiting(failures.join('; '));
-  return { phase, message: [message, ...failures].join('; ') };
+  return { phase, message: [...failures, message].join('; ') };
 }
 
 /** The manifest of a budget has no limit, so no tool takes the operator's for a drift. */
@@ -145,25 +136,60 @@ async function setBudget(api: Kubernetes, role: Role, { holds, spare }: Decision
     });
 }
 
-/** A step that fails is reported, and the next round decides again. */
-async function act(api: Kubernetes, cluster: Cluster, outcome: Outcome): Promise<Verdict> {
-  const { step } = outcome;
+/** Takes the first step that Kubernetes does not refuse. Each further turn has one step less to choose from. */
+async function takeStep(
+  api: Kubernetes,
+  cluster: Cluster,
+  view: View,
+  before: Status,
+): Promise<{ status: Status; result: Verdict; refusals: ReadonlySet<string> }> {
+  // The hook needs the last known level, also in an outage.
+  const level = view.cluster?.levels && { metadataVersion: String(view.cluster.levels.inForce) };
+  const denied: Step[] = [];
+  const refusals = new Set<string>();
+  let status = before;
+  for (;;) {
+    const { outcome, notes } = decide(view, denied);
+    const { step, message } = outcome;
+    const stored = await orRefusal(store(api, status, { notes: JSON.stringify(notes), ...level }));
+    if (stored instanceof ApiError) refusals.add(`storing the notes has failed: ${stored.message}`);
+    else status = stored;
+    if (step === undefined) return { status, result: outcome, refusals };
+    const result =
+      stored instanceof ApiError && needsNote(step) ? stored : await orRefusal(act(api, cluster, step, message));
+    if (!(result instanceof ApiError)) return { status, result, refusals };
+    denied.push(step);
+    refusals.add(`${message} has failed: ${result.message}`);
+  }
+}
+
+async function orRefusal<Result>(request: Promise<Result>): Promise<Result | ApiError> {
   try {
-    if (step?.kind === 'replace') {
+    return await request;
+  } catch (error) {
+    if (error instanceof ApiError && error.isRefusal) return error;
+    throw error;
+  }
+}
+
+/** A step that fails in another way than by a refusal may have had its effect, so only the next round decides again. */
+async function act(api: Kubernetes, cluster: Cluster, step: Step, message: string): Promise<Verdict> {
+  try {
+    if (step.kind === 'replace') {
       const reason = step.askFor === undefined ? undefined : await cluster.whyNotStop(step.askFor);
       if (reason !== undefined) return waiting(`${step.pod.name} must not stop: ${reason}`);
       await api.delete('pods', step.pod);
-    } else if (step?.kind === 'scale') {
+    } else if (step.kind === 'scale') {
       const { name, resourceVersion } = step.set;
       await api.patch('statefulsets', `${name}/scale`, {
         metadata: { resourceVersion },
         spec: { replicas: step.replicas },
       });
-    } else if (step !== undefined) await cluster.take(step);
-    return outcome;
+    } else await cluster.take(step);
+    return { phase: 'Working', message };
   } catch (error) {
-    if (!(error instanceof Error) || (error instanceof ApiError && error.isConflict)) throw error;
-    return waiting(`${outcome.message} has failed: ${error.message}`);
+    if (!(error instanceof Error) || (error instanceof ApiError && (error.isConflict || error.isRefusal))) throw error;
+    return waiting(`${message} has failed: ${error.message}`);
   }
 }
 
