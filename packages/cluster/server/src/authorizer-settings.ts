@@ -1,7 +1,7 @@
 import { isIpAddress, isSubnet } from '@moldau/base';
 import type { AuthorizerSettings } from '@moldau/broker';
 import { isPrincipal } from '@moldau/metadata';
-import { ConfigError, type Settings, splitPrincipals } from '@moldau/settings';
+import { allOf, demand, eachOf, type Settings, splitPrincipals } from '@moldau/settings';
 
 const STANDARD = 'org.apache.kafka.metadata.authorizer.StandardAuthorizer';
 /** The last one is Kafka's authorizer for ZooKeeper, which has the same rules. */
@@ -11,36 +11,43 @@ const NAMES: readonly string[] = [STANDARD, 'StandardAuthorizer', 'kafka.securit
 export function authorizerSettings(settings: Settings): AuthorizerSettings | undefined {
   const name = settings.text('authorizer.class.name');
   if (name === undefined) return undefined;
-  if (!NAMES.includes(name))
-    throw new ConfigError(
-      `authorizer.class.name: ${JSON.stringify(name)} is not built in, and Moldau loads no classes. Use ${STANDARD}`,
-    );
-  const superUsers = splitPrincipals(settings.text('super.users')).filter((each) => each !== '');
-  // The names of certificates contain commas, so only a comma before another principal is a mistake.
-  const wrong = superUsers.find((each) => !isPrincipal(each) || /,\s*(User|Group):/.test(each));
-  if (wrong !== undefined)
-    throw new ConfigError(
-      `super.users: ${JSON.stringify(wrong)} is not a principal. Write them as User:admin;Group:ops`,
-    );
-  return {
-    superUsers: new Set(superUsers),
-    allowsIfNoAclFound: settings.flag('allow.everyone.if.no.acl.found'),
-    trustedProxies: trustedProxies(settings),
-  };
+  const [superUsers, trustedProxies] = allOf(
+    () => superUsersOf(settings),
+    () => trustedProxiesOf(settings),
+    () =>
+      demand(
+        NAMES.includes(name),
+        `authorizer.class.name: ${JSON.stringify(name)} is not built in, and Moldau loads no classes. Use ${STANDARD}`,
+      ),
+  );
+  return { superUsers, allowsIfNoAclFound: settings.flag('allow.everyone.if.no.acl.found'), trustedProxies };
 }
 
-/** @throws ConfigError */
-function trustedProxies(settings: Settings): string[] | undefined {
+function superUsersOf(settings: Settings): Set<string> {
+  const users = splitPrincipals(settings.text('super.users')).filter((each) => each !== '');
+  // The names of certificates contain commas, so only a comma before another principal is a mistake.
+  eachOf(users, (each) =>
+    demand(
+      isPrincipal(each) && !/,\s*(User|Group):/.test(each),
+      `super.users: ${JSON.stringify(each)} is not a principal. Write them as User:admin;Group:ops`,
+    ),
+  );
+  return new Set(users);
+}
+
+function trustedProxiesOf(settings: Settings): string[] | undefined {
   const proxies = settings
     .text('trusted.proxies')
     ?.split(',')
     .map((each) => each.trim())
     .filter((each) => each !== '');
-  const wrong = proxies?.find((each) => !isIpAddress(each) && !isSubnet(each));
-  if (wrong === undefined) return proxies;
-  throw new ConfigError(
-    `trusted.proxies: ${JSON.stringify(wrong)} is neither an IP address nor a subnet. Write them as 10.0.0.5,10.1.0.0/24`,
+  eachOf(proxies ?? [], (each) =>
+    demand(
+      isIpAddress(each) || isSubnet(each),
+      `trusted.proxies: ${JSON.stringify(each)} is neither an IP address nor a subnet. Write them as 10.0.0.5,10.1.0.0/24`,
+    ),
   );
+  return proxies;
 }
 
 /** Returns the settings that suggest a protected broker, but have no effect without an authorizer. */

@@ -1,14 +1,18 @@
 import { isLoopback } from '@moldau/base';
 import type { Faults } from '@moldau/settings';
 import { formatAddress } from './address.ts';
-import { allListeners, type Listeners } from './listeners.ts';
+import { allListeners, hasTls, type Listeners } from './listeners.ts';
 import type { ListenerTls, TlsConfig } from './tls/tls-config.ts';
 
-/** Adds a fault for each listener that other machines can use without TLS or without authentication */
-export function checkExposure(listeners: Listeners, config: TlsConfig, faults: Faults): void {
+/**
+ * Adds a fault for each listener that other machines can use without TLS or without authentication.
+ *
+ * @param config undefined if it has faults, which leaves only the listeners without TLS to check
+ */
+export function checkExposure(listeners: Listeners, config: TlsConfig | undefined, faults: Faults): void {
   for (const listener of allListeners(listeners)) {
-    if (isLoopback(listener.listen.host)) continue;
-    const tls = config.listeners.find((each) => each.listener === listener);
+    if (isLoopback(listener.listen.host) || (config === undefined && hasTls(listener))) continue;
+    const tls = config?.listeners.find((each) => each.listener === listener);
     // These two serve only the principals that their settings name.
     const isClosed = listener === listeners.admin || listener === listeners.roles.get('controller');
     const danger = dangerOf(tls, isClosed);

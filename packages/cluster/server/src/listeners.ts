@@ -1,4 +1,4 @@
-import { ConfigError, type Faults, LISTENER_PREFIX, listenerPrefix, type Settings } from '@moldau/settings';
+import { demand, eachOf, type Faults, LISTENER_PREFIX, listenerPrefix, type Settings } from '@moldau/settings';
 import { type Address, formatAddress, isWildcard, parseAddress } from './address.ts';
 
 /** Roles of a node. Each has one gRPC listener, for the other processes of Moldau. */
@@ -31,6 +31,8 @@ const ROLES: ReadonlyMap<string, Role> = new Map([
 ]);
 
 const ADMIN = 'ADMIN';
+/** Stands for an address with a fault, and causes no further one. So the rest of its listener is still checked. */
+const HARMLESS: Address = { host: '127.0.0.1', port: 0 };
 
 /** Protocols of listeners that are not in `listener.security.protocol.map`. */
 const USUAL_PROTOCOLS: ReadonlyMap<string, SecurityProtocol> = new Map([
@@ -40,14 +42,14 @@ const USUAL_PROTOCOLS: ReadonlyMap<string, SecurityProtocol> = new Map([
 
 /**
  * Adds a fault for each listener that is missing, has no role, or contradicts another setting. It returns the listeners all the
- * same, for further checks, unless they cannot be parsed.
+ * same, for further checks, unless their names or protocols cannot be parsed.
  */
 export function readListeners(settings: Settings, roles: ReadonlySet<Role>, faults: Faults): Listeners | undefined {
-  const listen = faults.of(() => namedAddresses(settings, 'listeners'));
-  const advertised = faults.of(() => namedAddresses(settings, 'advertised.listeners'));
-  const protocols = faults.of(() => protocolMap(settings));
-  const admin = faults.of(() => adminListener(settings));
-  if (!listen || !advertised || !protocols || !admin) return undefined;
+  const listen = faults.of(() => namedAddresses(settings, 'listeners', faults));
+  const advertised = faults.of(() => namedAddresses(settings, 'advertised.listeners', faults));
+  const protocols = faults.of(() => protocolMap(settings, faults));
+  const admin = faults.of(() => adminListener(settings, faults));
+  if (!listen || !advertised || !admin) return undefined;
   for (const name of advertised.keys()) {
     if (!listen.has(name)) faults.add(`advertised.listeners has ${name}, but listeners does not`);
   }
@@ -62,7 +64,7 @@ export function readListeners(settings: Settings, roles: ReadonlySet<Role>, faul
       faults.add(`listeners has ${name}, but process.roles has no ${role}: add the role or remove the listener`);
       continue;
     }
-    if (!protocols.has(name)) {
+    if (protocols && !protocols.has(name)) {
       faults.add(
         `listeners has ${name}, but listener.security.protocol.map has no protocol for it: add ${name}:PLAINTEXT there for Kafka clients`,
       );
@@ -73,7 +75,7 @@ export function readListeners(settings: Settings, roles: ReadonlySet<Role>, faul
         `advertised.listeners must have an address for ${name}: clients cannot connect to ${(dialled ?? address).host}`,
       );
     }
-    const protocol = protocols.get(name) ?? 'PLAINTEXT';
+    const protocol = protocols?.get(name) ?? 'PLAINTEXT';
     const listener = { name, protocol, listen: address, advertised: dialled && formatAddress(dialled) };
     if (ROLES.has(name)) ofRoles.set(role, listener);
     else kafka.push(listener);
@@ -82,7 +84,7 @@ export function readListeners(settings: Settings, roles: ReadonlySet<Role>, faul
   if (hasTls(admin) && listen.has(ADMIN))
     faults.add(`listeners has ${ADMIN}, which is the name of an admin.listener with TLS: choose another name`);
   checkPrefixes(settings, listeners, faults);
-  return listeners;
+  return protocols && listeners;
 }
 
 export function allListeners({ admin, roles, kafka }: Listeners): ListenerConfig[] {
@@ -99,42 +101,41 @@ export function isOfOtherRole(name: string, { roles }: Listeners): boolean {
 }
 
 /** Addresses by the name of their listener, in capitals as in Kafka. */
-function namedAddresses(settings: Settings, setting: string): Map<string, Address> {
+function namedAddresses(settings: Settings, setting: string, faults: Faults): Map<string, Address> {
   const addresses = new Map<string, Address>();
-  for (const text of settings.list(setting)) {
-    const [, typed, address] = /^([^:/]+):\/\/(.*)$/.exec(text) ?? [];
-    if (typed === undefined || address === undefined)
-      throw new ConfigError(`${setting} must be a list of NAME://host:port, not ${JSON.stringify(text)}`);
+  eachOf(settings.list(setting), (text) => {
+    const [, typed, address = ''] = /^([^:/]+):\/\/(.*)$/.exec(text) ?? [];
+    demand(typed !== undefined, `${setting} must be a list of NAME://host:port, not ${JSON.stringify(text)}`);
     const name = typed.trim().toUpperCase();
-    if (addresses.has(name)) throw new ConfigError(`${setting} has ${name} twice`);
-    addresses.set(name, parseAddress(address, setting));
-  }
+    if (addresses.has(name)) faults.add(`${setting} has ${name} twice`);
+    addresses.set(name, faults.of(() => parseAddress(address, setting)) ?? HARMLESS);
+  });
   return addresses;
 }
 
-function protocolMap(settings: Settings): ReadonlyMap<string, SecurityProtocol> {
+function protocolMap(settings: Settings, faults: Faults): ReadonlyMap<string, SecurityProtocol> {
   const setting = 'listener.security.protocol.map';
   const given = new Map<string, SecurityProtocol>();
-  for (const text of settings.list(setting)) {
+  eachOf(settings.list(setting), (text) => {
     const [name = '', written, ...more] = text.split(':').map((part) => part.trim().toUpperCase());
     const protocol = PROTOCOLS.find((each) => each === written);
-    if (name === '' || more.length > 0 || protocol === undefined)
-      throw new ConfigError(`${setting} must be a list of NAME:${PROTOCOLS.join('|')}, not ${JSON.stringify(text)}`);
-    if (given.has(name)) throw new ConfigError(`${setting} has ${name} twice`);
-    given.set(name, protocol);
-  }
-  if (given.get('CONTROLLER')?.startsWith('SASL'))
-    throw new ConfigError(`${setting} gives CONTROLLER SASL, but nodes authenticate with certificates: use SSL`);
-  if (given.get('GRPC') === 'SASL_PLAINTEXT')
-    throw new ConfigError(
-      `${setting} gives GRPC SASL_PLAINTEXT, but other nodes need TLS to authenticate there: use SASL_SSL`,
+    demand(
+      name !== '' && more.length === 0 && protocol !== undefined,
+      `${setting} must be a list of NAME:${PROTOCOLS.join('|')}, not ${JSON.stringify(text)}`,
     );
+    if (given.has(name)) faults.add(`${setting} has ${name} twice`);
+    if (name === 'CONTROLLER' && protocol.startsWith('SASL'))
+      faults.add(`${setting} gives CONTROLLER SASL, but nodes authenticate with certificates: use SSL`);
+    if (name === 'GRPC' && protocol === 'SASL_PLAINTEXT')
+      faults.add(`${setting} gives GRPC SASL_PLAINTEXT, but other nodes need TLS to authenticate there: use SASL_SSL`);
+    given.set(name, protocol);
+  });
   return new Map([...USUAL_PROTOCOLS, ...given]);
 }
 
-function adminListener(settings: Settings): ListenerConfig {
+function adminListener(settings: Settings, faults: Faults): ListenerConfig {
   const text = settings.text('admin.listener') ?? '';
-  const listen = parseAddress(text.replace(/^https?:\/\//i, ''), 'admin.listener');
+  const listen = faults.of(() => parseAddress(text.replace(/^https?:\/\//i, ''), 'admin.listener')) ?? HARMLESS;
   return { name: ADMIN, protocol: /^https:\/\//i.test(text) ? 'SSL' : 'PLAINTEXT', listen, advertised: undefined };
 }
 

@@ -2,12 +2,22 @@ import { randomBytes } from 'node:crypto';
 import path from 'node:path';
 import { assert, type NodeId, uuidFromBytes, uuidToBytes } from '@moldau/base';
 import { PLATFORM, type Platform } from '@moldau/host/platform';
-import { CLUSTER_DEFAULT_NAMES, ConfigError, Faults, GREATER_UNITS, type Settings } from '@moldau/settings';
+import {
+  allOf,
+  CLUSTER_DEFAULT_NAMES,
+  ConfigError,
+  demand,
+  eachOf,
+  Faults,
+  GREATER_UNITS,
+  type Settings,
+} from '@moldau/settings';
 import { formatAddress, parseAddress } from './address.ts';
 import { authorizerSettings } from './authorizer-settings.ts';
 import { checkExposure } from './exposure.ts';
 import { allListeners, type ListenerConfig, type Listeners, type Role, readListeners } from './listeners.ts';
-import { authenticationSettings, checkSasl } from './sasl-settings.ts';
+import { reviewOAuthSettings } from './oauth-settings.ts';
+import { authenticationSettings, checkSasl, tokenListeners } from './sasl-settings.ts';
 import { type StorageConfig, storageConfig } from './storage/storage-settings.ts';
 import { principalsOf, readTls, type TlsConfig } from './tls/tls-config.ts';
 import { wantedShards } from './unit/shard-count.ts';
@@ -59,7 +69,7 @@ export function nodeConfig(settings: Settings, platform: Platform = PLATFORM): N
   const nodeId = required('node.id', (name) => settings.integer(name));
   const voters = required('controller.quorum.voters', (name) => parseVoters(settings.list(name)));
   const nodeDir = required('metadata.log.dir', (name) => directoryOf(name, settings.text(name) ?? '', platform));
-  const logDirs = faults.of(() => settings.list('log.dirs').map((each) => directoryOf('log.dirs', each, platform)));
+  const logDirs = faults.of(() => eachOf(settings.list('log.dirs'), (each) => directoryOf('log.dirs', each, platform)));
   const listeners = roles && readListeners(settings, roles, faults);
   const tls = listeners && faults.of(() => readTls(settings, listeners));
   const storage = roles?.has('broker') ? faults.of(() => storageConfig(settings)) : undefined;
@@ -67,7 +77,7 @@ export function nodeConfig(settings: Settings, platform: Platform = PLATFORM): N
   const initialConfigs = faults.of(() => initialClusterConfigs(settings));
   const own = voters?.find((voter) => voter.nodeId === nodeId);
   const checks = [
-    () => listeners && tls && !settings.flag('insecure.listeners') && checkExposure(listeners, tls, faults),
+    () => listeners && !settings.flag('insecure.listeners') && checkExposure(listeners, tls, faults),
     () => listeners && checkPorts(listeners, faults),
     () => checkClusterId(settings.text('cluster.id')),
     () => roles && checkRoles(settings, { roles, own }, faults),
@@ -101,9 +111,11 @@ export function nodeConfig(settings: Settings, platform: Platform = PLATFORM): N
 
 /** Reads what a broker will read at its start, only to find the faults. */
 function brokerChecks(settings: Settings, listeners: Listeners | undefined): (() => unknown)[] {
+  const all = listeners ? allListeners(listeners) : [];
   return [
     () => authenticationSettings(settings),
-    ...(listeners ? allListeners(listeners) : []).map((listener) => () => checkSasl(settings, listener)),
+    () => eachOf(all, (listener) => checkSasl(settings, listener)),
+    () => listeners && reviewOAuthSettings(settings, tokenListeners(settings, all), { warn: () => undefined }),
     () => authorizerSettings(settings),
     () => principalsOf(settings, 'users.export.principals'),
     () => principalsOf(settings, 'users.import.principals'),
@@ -119,39 +131,42 @@ function brokerChecks(settings: Settings, listeners: Listeners | undefined): (()
  */
 export function initialClusterConfigs(settings: Settings): ReadonlyMap<string, string> {
   const configs = new Map<string, string>();
-  for (const name of CLUSTER_DEFAULT_NAMES) {
+  const copy = (name: string): void => {
     const text = settings.given(name);
     if (text !== undefined) configs.set(name, text);
-  }
-  for (const { name, of, factor } of GREATER_UNITS) {
-    if (settings.given(name) === undefined) continue;
+  };
+  const convert = ({ name, of, factor }: (typeof GREATER_UNITS)[number]): void => {
+    if (settings.given(name) === undefined) return;
     const twice = [of, ...GREATER_UNITS.filter((unit) => unit.of === of).map((unit) => unit.name)].filter(
       (each) => settings.given(each) !== undefined,
     );
-    if (twice.length > 1) throw new ConfigError(`${twice.join(' and ')} set the same config: keep one of them`);
+    demand(twice.length === 1, `${twice.join(' and ')} set the same config: keep one of them`);
     // -1 means "no limit" in each unit.
     configs.set(of, String(Math.max(settings.integer(name) * factor, -1)));
-  }
+  };
+  allOf(
+    () => eachOf(CLUSTER_DEFAULT_NAMES, copy),
+    () => eachOf(GREATER_UNITS, convert),
+  );
   return configs;
 }
 
 function parseVoters(voters: readonly string[]): VoterAddress[] {
-  const parsed = voters.map((voter) => {
-    const match = /^(\d{1,9})@(.+)$/.exec(voter);
-    if (!match?.[1] || !match[2]) {
-      throw new ConfigError(`controller.quorum.voters must be a list of id@host:port, not ${JSON.stringify(voter)}`);
-    }
-    const address = formatAddress(parseAddress(match[2], 'controller.quorum.voters'));
-    return { nodeId: Number(match[1]), address };
+  const setting = 'controller.quorum.voters';
+  const [ids, addresses] = [new Set<NodeId>(), new Set<string>()];
+  return eachOf(voters, (voter) => {
+    const [, id, place] = /^(\d{1,9})@(.+)$/.exec(voter) ?? [];
+    demand(place !== undefined, `${setting} must be a list of id@host:port, not ${JSON.stringify(voter)}`);
+    const [nodeId, address] = [Number(id), formatAddress(parseAddress(place, setting))];
+    const [isNewId, isNewAddress] = [!ids.has(nodeId), !addresses.has(address) || address.endsWith(':0')];
+    ids.add(nodeId);
+    addresses.add(address);
+    allOf(
+      () => demand(isNewId, `${setting} has the same node id twice`),
+      () => demand(isNewAddress, `${setting} has the same address twice: each controller needs its own`),
+    );
+    return { nodeId, address };
   });
-  if (new Set(parsed.map(({ nodeId }) => nodeId)).size !== parsed.length) {
-    throw new ConfigError('controller.quorum.voters has the same node id twice');
-  }
-  const given = parsed.map(({ address }) => address).filter((address) => !address.endsWith(':0'));
-  if (new Set(given).size !== given.length) {
-    throw new ConfigError('controller.quorum.voters has the same address twice: each controller needs its own');
-  }
-  return parsed;
 }
 
 function checkClusterId(clusterId: string | undefined): void {

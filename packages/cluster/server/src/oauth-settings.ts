@@ -1,7 +1,7 @@
 /** Reads the settings `sasl.oauthbearer.*` of a broker. */
 import { getOrCreate, isLoopback, type Logger, quoted } from '@moldau/base';
 import type { JwksOptions } from '@moldau/host';
-import { ConfigError, listenerPrefix, type Settings } from '@moldau/settings';
+import { allOf, ConfigError, demand, eachOf, listenerPrefix, type Settings } from '@moldau/settings';
 import { oauthWarnings } from './oauth-warnings.ts';
 
 const JWKS_URL = 'sasl.oauthbearer.jwks.endpoint.url';
@@ -13,22 +13,19 @@ const REQUIRED_VALUES_MAX = 256;
 /** Returns how a listener with OAUTHBEARER verifies tokens. @throws ConfigError */
 export function verifierOptions(ofNode: Settings, listener: string): JwksOptions {
   const settings = ofNode.ofListener(listener);
-  const groupsClaim = settings.text(GROUPS_CLAIM);
-  // Such a name would match no claim, and so every user would seem to have no groups.
-  if (groupsClaim !== undefined && /^[$.]|[,[\]"']|\.$/.test(groupsClaim))
-    throw new ConfigError(
-      `${GROUPS_CLAIM} must name one claim, such as groups or realm_access.roles, not ${quoted(groupsClaim)}`,
-    );
-  if (groupsClaim !== undefined && settings.text('authorizer.class.name') === undefined)
-    throw new ConfigError(`${GROUPS_CLAIM} has no effect without ACLs: set authorizer.class.name, or remove it`);
+  const [url, claims, groupsClaim] = allOf(
+    () => jwksUrl(settings, listener),
+    () => requiredClaims(settings),
+    () => groupsClaimOf(settings),
+  );
   return {
-    url: jwksUrl(settings, listener),
+    url,
     refreshMs: settings.integer('sasl.oauthbearer.jwks.endpoint.refresh.ms'),
     audiences: settings.list('sasl.oauthbearer.expected.audience'),
     issuer: settings.text('sasl.oauthbearer.expected.issuer'),
     clockSkewSeconds: settings.integer('sasl.oauthbearer.clock.skew.seconds'),
     subjectClaim: settings.text('sasl.oauthbearer.sub.claim.name') ?? 'sub',
-    requiredClaims: requiredClaims(settings),
+    requiredClaims: claims,
     groupsClaim,
   };
 }
@@ -44,23 +41,41 @@ export function reviewOAuthSettings(
   listeners: readonly string[],
   logger: Pick<Logger, 'warn'>,
 ): void {
-  for (const setting of settings.allGiven.keys()) {
+  eachOf(settings.allGiven.keys(), (setting) => {
     const name = /sasl\.oauthbearer\..+/.exec(setting)?.[0];
-    if (name === undefined) continue;
+    if (name === undefined) return;
     const used = listeners.map(
       (each) => (settings.ofListener(each).isPrefixed(name) ? listenerPrefix(each) : '') + name,
     );
-    if (used.includes(setting)) continue;
+    if (used.includes(setting)) return;
     const needs = 'a SASL listener that uses it, with OAUTHBEARER in sasl.enabled.mechanisms';
-    if (name === REQUIRED_CLAIMS || name === GROUPS_CLAIM)
-      throw new ConfigError(`${setting} has no effect: it needs ${needs}`);
+    demand(name !== REQUIRED_CLAIMS && name !== GROUPS_CLAIM, `${setting} has no effect: it needs ${needs}`);
     logger.warn('setting has no effect without another', { setting, needs });
-  }
+  });
   const affected = new Map<string, string[]>();
   for (const listener of listeners)
     for (const warning of oauthWarnings(verifierOptions(settings, listener)))
       getOrCreate(affected, warning, () => []).push(listener);
   for (const [warning, names] of affected) logger.warn('OAuth settings need a review', { warning, listeners: names });
+}
+
+function groupsClaimOf(settings: Settings): string | undefined {
+  const claim = settings.text(GROUPS_CLAIM);
+  if (claim === undefined) return undefined;
+  allOf(
+    // Such a name would match no claim, and so every user would seem to have no groups.
+    () =>
+      demand(
+        !/^[$.]|[,[\]"']|\.$/.test(claim),
+        `${GROUPS_CLAIM} must name one claim, such as groups or realm_access.roles, not ${quoted(claim)}`,
+      ),
+    () =>
+      demand(
+        settings.text('authorizer.class.name') !== undefined,
+        `${GROUPS_CLAIM} has no effect without ACLs: set authorizer.class.name, or remove it`,
+      ),
+  );
+  return claim;
 }
 
 function requiredClaims(settings: Settings): ReadonlyMap<string, readonly string[]> {
@@ -69,14 +84,14 @@ function requiredClaims(settings: Settings): ReadonlyMap<string, readonly string
   // Only for one listener does an empty value have a meaning: it lifts the rules of the node.
   if (settings.given(REQUIRED_CLAIMS) === '' && !settings.isPrefixed(REQUIRED_CLAIMS)) throw wrong('is empty');
   const claims = new Map<string, readonly string[]>();
-  for (const entry of settings.list(REQUIRED_CLAIMS)) {
+  eachOf(settings.list(REQUIRED_CLAIMS), (entry) => {
     const [, name, text = ''] = /^([^=]+?)\s*=(.*)$/.exec(entry) ?? [];
     const values = text.split('|').map((value) => value.trim());
     if (name === undefined || values.includes('')) throw wrong(`lacks a name or a value in ${quoted(entry)}`);
     if (text.includes('*')) throw wrong(`takes no patterns, but has ${quoted(entry)}`);
     if (claims.has(name)) throw wrong(`has the claim ${quoted(name)} twice`);
     claims.set(name, values);
-  }
+  });
   if ([...claims.values()].flat().length > REQUIRED_VALUES_MAX)
     throw new ConfigError(`${REQUIRED_CLAIMS} has more than ${REQUIRED_VALUES_MAX} values: require a group or a role`);
   return claims;

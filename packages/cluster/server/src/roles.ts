@@ -7,10 +7,10 @@ import { ConfigError } from '@moldau/settings';
 import { formatAddress } from './address.ts';
 import { authorizerSettings } from './authorizer-settings.ts';
 import { givenNodeConfigs, groupSettings, shareSettings, transactionSettings } from './broker-settings.ts';
-import type { ListenerConfig, Role } from './listeners.ts';
+import { allListeners, type ListenerConfig, type Role } from './listeners.ts';
 import type { NodeConfig } from './node-config.ts';
 import { reviewOAuthSettings } from './oauth-settings.ts';
-import { authenticationSettings, type SaslPorts, saslConfig, takesTokens } from './sasl-settings.ts';
+import { authenticationSettings, type SaslPorts, saslConfig, tokenListeners } from './sasl-settings.ts';
 import { idleStorageSettings } from './storage/storage-settings.ts';
 import { principalsOf } from './tls/tls-config.ts';
 import { recordValidator } from './validation-settings.ts';
@@ -52,14 +52,7 @@ export function controllerConfig(config: NodeConfig): ControllerConfig {
 export function brokerConfig(config: NodeConfig, ports: SaslPorts): BrokerConfig {
   const { settings, clusterId, rack, host, unit } = config;
   for (const idle of idleStorageSettings(settings)) ports.logger.warn('setting has no effect without another', idle);
-  const withTokens = [listenerOf(config, 'broker'), ...config.listeners.kafka].filter((each) =>
-    takesTokens(settings, each),
-  );
-  reviewOAuthSettings(
-    settings,
-    withTokens.map(({ name }) => name),
-    ports.logger,
-  );
+  reviewOAuthSettings(settings, tokenListeners(settings, allListeners(config.listeners)), ports.logger);
   return {
     nodeId: config.nodeId,
     ...(clusterId !== undefined && { clusterId }),

@@ -55,8 +55,12 @@ export function saslConfig(ofNode: Settings, listener: ListenerConfig, ports: Sa
   };
 }
 
-/** Whether clients can log in at this listener with an OAuth token. */
-export function takesTokens(settings: Settings, listener: ListenerConfig): boolean {
+/** Returns the names of the listeners at which clients can log in with an OAuth token. */
+export function tokenListeners(settings: Settings, listeners: readonly ListenerConfig[]): string[] {
+  return listeners.filter((each) => takesTokens(settings, each)).map(({ name }) => name);
+}
+
+function takesTokens(settings: Settings, listener: ListenerConfig): boolean {
   return (
     hasSasl(listener) && settings.ofListener(listener.name).list('sasl.enabled.mechanisms').includes('OAUTHBEARER')
   );

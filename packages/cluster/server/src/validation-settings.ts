@@ -1,7 +1,7 @@
 import { accessSync, constants } from 'node:fs';
 import { isLoopback, type RecordValidator } from '@moldau/base';
 import type { RegistryLogin } from '@moldau/registry-client';
-import { ConfigError, REGISTRY_CONFIGS, type Settings } from '@moldau/settings';
+import { allOf, ConfigError, demand, eachOf, REGISTRY_CONFIGS, type Settings } from '@moldau/settings';
 import type { StoreSource } from './tls/tls-config.ts';
 import type { ValidatorPorts, ValidatorSettings } from './validation/registry-validator.ts';
 
@@ -64,31 +64,37 @@ function validatorSettings(settings: Settings): ValidatorSettings | undefined {
 export function registryOf(settings: Settings): Pick<ValidatorSettings, 'urls' | 'login'> | undefined {
   const urls = settings.list(REGISTRY_URL);
   if (urls.length === 0) return undefined;
-  const login = loginOf(settings);
-  for (const text of urls) {
-    const url = URL.parse(text);
-    // DescribeConfigs shows this setting, so it must not have a password.
-    if (url === null || !['https:', 'http:'].includes(url.protocol) || url.username + url.password !== '')
-      throw new ConfigError(
-        `${REGISTRY_URL} must be a list of https: or http: URLs, and the login belongs in ${USER_INFO}`,
-      );
-    const isExposed = url.protocol === 'http:' && !isLoopback(url.hostname.replace(/^\[(.*)\]$/, '$1'));
-    if (isExposed && login !== undefined && !settings.flag('insecure.listeners')) {
-      throw new ConfigError(
-        `${REGISTRY_URL} uses http:, so anybody on the way could read the login: use https:, or set insecure.listeners=true`,
-      );
-    }
-  }
+  const [login] = allOf(
+    () => loginOf(settings),
+    () => eachOf(urls, (url) => checkUrl(url, settings)),
+  );
   return { urls, login };
+}
+
+function checkUrl(text: string, settings: Settings): void {
+  const url = URL.parse(text);
+  // DescribeConfigs shows this setting, so it must not have a password.
+  demand(
+    url !== null && ['https:', 'http:'].includes(url.protocol) && url.username + url.password === '',
+    `${REGISTRY_URL} must be a list of https: or http: URLs, and the login belongs in ${USER_INFO}`,
+  );
+  const isExposed = url.protocol === 'http:' && !isLoopback(url.hostname.replace(/^\[(.*)\]$/, '$1'));
+  const hasLogin = (settings.text(USER_INFO) ?? settings.text(TOKEN)) !== undefined;
+  demand(
+    !isExposed || !hasLogin || settings.flag('insecure.listeners'),
+    `${REGISTRY_URL} uses http:, so anybody on the way could read the login: use https:, or set insecure.listeners=true`,
+  );
 }
 
 function loginOf(settings: Settings): RegistryLogin | undefined {
   const userInfo = settings.text(USER_INFO);
   const token = settings.text(TOKEN);
   if (userInfo === undefined) return token === undefined ? undefined : { token };
-  if (token !== undefined) throw new ConfigError(`${USER_INFO} and ${TOKEN} are both set: remove one`);
   const colon = userInfo.indexOf(':');
-  if (colon < 1) throw new ConfigError(`${USER_INFO} must be USER:PASSWORD`);
+  allOf(
+    () => demand(token === undefined, `${USER_INFO} and ${TOKEN} are both set: remove one`),
+    () => demand(colon > 0, `${USER_INFO} must be USER:PASSWORD`),
+  );
   return { username: userInfo.slice(0, colon), password: userInfo.slice(colon + 1) };
 }
 

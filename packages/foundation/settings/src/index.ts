@@ -52,7 +52,7 @@ export {
 } from './configs/validation-configs.ts';
 export { CONFIG_DIRECTORY } from './node/config-directory.ts';
 export { CLUSTER_DEFAULT_NAMES, GREATER_UNITS, SETTING_DEFINITIONS } from './node/definitions.ts';
-export { Faults } from './node/faults.ts';
+export { allOf, demand, eachOf, Faults } from './node/faults.ts';
 export { literalDoubt } from './node/literal-values.ts';
 export { splitPrincipals } from './node/principal-list.ts';
 export { PROPERTIES_BYTES_MAX, parseProperties } from './node/properties.ts';

@@ -3,7 +3,7 @@ import { fileURLToPath, pathToFileURL } from 'node:url';
 import { type ObjectStorage, type StorageSecret, storageSecret } from '@moldau/base';
 import { nodeCrypto } from '@moldau/host';
 import type { BucketOptions, CredentialSource } from '@moldau/s3';
-import { BACKUP, ConfigError, type Settings, SSE_ALGORITHMS, STORAGE_CONFIGS } from '@moldau/settings';
+import { allOf, BACKUP, ConfigError, demand, type Settings, SSE_ALGORITHMS, STORAGE_CONFIGS } from '@moldau/settings';
 
 const ENABLE = 'remote.log.storage.system.enable';
 const LOCATION = 'remote.log.storage.url';
@@ -32,13 +32,18 @@ export type StorageConfig = Place & Pick<ObjectStorage, 'secrets' | 'tuning'> & 
 
 /** Returns undefined without a bucket. No message quotes a value, which may hold a secret. @throws ConfigError */
 export function storageConfig(settings: Settings): StorageConfig | undefined {
-  if (settings.given(BACKUP) !== undefined && settings.flag(BACKUP) && !settings.flag(ENABLE))
-    throw new ConfigError(`${BACKUP}=true needs ${ENABLE}=true`);
-  if (!settings.flag(ENABLE)) return undefined;
+  if (!settings.flag(ENABLE)) {
+    demand(settings.given(BACKUP) === undefined || !settings.flag(BACKUP), `${BACKUP}=true needs ${ENABLE}=true`);
+    return undefined;
+  }
+  const [place, secrets] = allOf(
+    () => placeOf(settings),
+    () => secretsOf(settings.text(SECRETS) ?? ''),
+  );
   const roundMs = settings.integer('remote.log.manager.task.interval.ms');
   return {
-    ...placeOf(settings),
-    secrets: secretsOf(settings.text(SECRETS) ?? ''),
+    ...place,
+    secrets,
     timeoutMs: settings.integer('remote.log.storage.request.timeout.ms'),
     tuning: {
       roundMs,
@@ -76,50 +81,72 @@ function placeOf(settings: Settings): Place {
       });
     }
   }
-  const [, name, folder = ''] = BUCKET_URL.exec(text) ?? [];
-  if (name === undefined)
-    throw new ConfigError(
-      `${LOCATION} must be s3://BUCKET/PREFIX or file:///PATH. A prefix is optional, and has only letters, digits and / . _ = -`,
-    );
-  return { location: `s3://${name}${folder}`, prefix: `${folder}/`.slice(1), bucket: bucketOf(settings, name) };
+  const [{ name, folder }, access] = allOf(
+    () => bucketIn(text),
+    () => accessOf(settings),
+  );
+  return { location: `s3://${name}${folder}`, prefix: `${folder}/`.slice(1), bucket: { name, ...access } };
 }
 
-function bucketOf(settings: Settings, name: string): Omit<BucketOptions, 'timeoutMs'> {
-  const url = settings.text(ENDPOINT);
-  // DescribeConfigs shows this setting, so it must not have a password.
-  if (url !== undefined && !(/^https?:\/\/[^@?#]+$/i.test(url) && URL.canParse(url)))
-    throw new ConfigError(`${ENDPOINT} must be an https: or http: URL, and the key belongs in ${KEY_ID}`);
-  const region = settings.text(`${S3}region`) ?? '';
-  if (!/^[\w-]+$/.test(region)) throw new ConfigError(`${S3}region must be the name of a region, such as eu-west-1`);
+function bucketIn(location: string): { name: string; folder: string } {
+  const [, name, folder = ''] = BUCKET_URL.exec(location) ?? [];
+  demand(
+    name !== undefined,
+    `${LOCATION} must be s3://BUCKET/PREFIX or file:///PATH. A prefix is optional, and has only letters, digits and / . _ = -`,
+  );
+  return { name, folder };
+}
+
+function accessOf(settings: Settings): Omit<BucketOptions, 'name' | 'timeoutMs'> {
+  const [url, region, source, encryption] = allOf(
+    () => endpointOf(settings),
+    () => regionOf(settings),
+    () => sourceOf(settings),
+    () => encryptionOf(settings),
+  );
   const arn = settings.text(`${S3}role.arn`);
   const role = arn === undefined ? undefined : { arn, sessionName: 'moldau', externalId: undefined };
   const isPathStyle = url !== undefined && settings.flag(`${S3}path.style.enable`);
-  return {
-    name,
-    region,
-    url,
-    isPathStyle,
-    credentials: { source: sourceOf(settings), role },
-    encryption: encryptionOf(settings),
-  };
+  return { region, url, isPathStyle, credentials: { source, role }, encryption };
+}
+
+function endpointOf(settings: Settings): string | undefined {
+  const url = settings.text(ENDPOINT);
+  // DescribeConfigs shows this setting, so it must not have a password.
+  if (url === undefined || (/^https?:\/\/[^@?#]+$/i.test(url) && URL.canParse(url))) return url;
+  throw new ConfigError(`${ENDPOINT} must be an https: or http: URL, and the key belongs in ${KEY_ID}`);
+}
+
+function regionOf(settings: Settings): string {
+  const region = settings.text(`${S3}region`) ?? '';
+  demand(/^[\w-]+$/.test(region), `${S3}region must be the name of a region, such as eu-west-1`);
+  return region;
 }
 
 function encryptionOf(settings: Settings): BucketOptions['encryption'] {
   const kmsKeyId = settings.text(SSE_KEY)?.trim();
   const algorithm = SSE_ALGORITHMS.find((each) => each === settings.text(SSE_ALGORITHM));
   if (kmsKeyId === undefined) return algorithm && { algorithm };
-  if (!/^[!-~]+$/.test(kmsKeyId)) throw new ConfigError(`${SSE_KEY} must be the id, alias or ARN of a key`);
-  if (algorithm === 'AES256') throw new ConfigError(`${SSE_KEY} needs ${SSE_ALGORITHM}=aws:kms or aws:kms:dsse`);
-  return { algorithm: algorithm ?? 'aws:kms', kmsKeyId };
+  const [withKey] = allOf(
+    () => {
+      demand(algorithm !== 'AES256', `${SSE_KEY} needs ${SSE_ALGORITHM}=aws:kms or aws:kms:dsse`);
+      return algorithm ?? 'aws:kms';
+    },
+    () => demand(/^[!-~]+$/.test(kmsKeyId), `${SSE_KEY} must be the id, alias or ARN of a key`),
+  );
+  return { algorithm: withKey, kmsKeyId };
 }
 
 function sourceOf(settings: Settings): BucketOptions['credentials']['source'] {
   // A value from a file often ends with a line break.
-  const [accessKeyId, secretAccessKey] = [KEY_ID, KEY_SECRET].map((name) => settings.text(name)?.trim());
-  if (accessKeyId === undefined && secretAccessKey === undefined) return settings.text(SOURCE) as CredentialSource;
-  if (!accessKeyId || !secretAccessKey) throw new ConfigError(`${KEY_ID} and ${KEY_SECRET} need each other`);
-  if (!/^[!-~]+$/.test(accessKeyId)) throw new ConfigError(`${KEY_ID} must be ASCII without spaces`);
-  if (settings.given(SOURCE) !== undefined) throw new ConfigError(`${KEY_ID} and ${SOURCE} are both set: remove one`);
+  const [id, secret] = [KEY_ID, KEY_SECRET].map((name) => settings.text(name)?.trim());
+  if (id === undefined && secret === undefined) return settings.text(SOURCE) as CredentialSource;
+  const [accessKeyId, secretAccessKey] = [id ?? '', secret ?? ''];
+  allOf(
+    () => demand(accessKeyId !== '' && secretAccessKey !== '', `${KEY_ID} and ${KEY_SECRET} need each other`),
+    () => demand(/^[!-~]*$/.test(accessKeyId), `${KEY_ID} must be ASCII without spaces`),
+    () => demand(!id || settings.given(SOURCE) === undefined, `${KEY_ID} and ${SOURCE} are both set: remove one`),
+  );
   return { accessKeyId, secretAccessKey };
 }
 

@@ -1,6 +1,6 @@
 /** `ssl.principal.mapping.rules`, with the syntax and the results of Kafka (KIP-371). */
 import { userPrincipal } from '@moldau/base';
-import { ConfigError } from '@moldau/settings';
+import { ConfigError, Faults } from '@moldau/settings';
 
 /** Returns undefined if the subject does not match. */
 type Rule = (subject: string) => string | undefined;
@@ -12,12 +12,16 @@ const JAVA_ESCAPES = /^\\[AEGHPQRVXZaehpz]/;
 /** Returns the function from a subject to its principal. @throws ConfigError */
 export function parseMappingRules(text: string): Rule {
   const rules: Rule[] = [];
+  const faults = new Faults();
   for (let rest = text.trim(); rest !== ''; ) {
     const [whole, pattern, replacement = '', letterCase = ''] = RULE.exec(rest) ?? [];
-    if (whole === undefined) throw invalidRule(rest, 'a rule is RULE:pattern/replacement/ or DEFAULT');
-    rules.push(pattern === undefined ? (subject) => subject : ruleOf({ pattern, replacement, letterCase }));
-    rest = rest.slice(whole.length);
+    faults.of(() => {
+      if (whole === undefined) throw invalidRule(rest, 'a rule is RULE:pattern/replacement/ or DEFAULT');
+      rules.push(pattern === undefined ? (subject) => subject : ruleOf({ pattern, replacement, letterCase }));
+    });
+    rest = rest.slice((whole ?? rest).length);
   }
+  if (faults.count > 0) throw faults.error();
   return (subject) => {
     for (const rule of rules) {
       const name = rule(subject);

@@ -1,5 +1,6 @@
 import type { MetricSample, MetricsSource, Ports, Timer } from '@moldau/base';
 import { type KeyPair, TlsDialer, type TlsListenerOptions } from '@moldau/host';
+import { eachOf } from '@moldau/settings';
 import type { ListenerConfig } from '../listeners.ts';
 import type { NodeConfig } from '../node-config.ts';
 import { SecuredListener } from './secured-listener.ts';
@@ -72,7 +73,10 @@ export class NodeTls implements MetricsSource {
   }
 
   async #refresh(): Promise<void> {
-    for (const store of [...this.#keyStores.values(), ...this.#trustStores.values()]) await store.refresh();
+    const stores = [...this.#keyStores.values(), ...this.#trustStores.values()];
+    for (const store of stores) await store.refresh();
+    // At the start there are no old stores to fall back on, and one message names all that cannot be used.
+    if (this.#timer === undefined) eachOf(stores, (store) => store.content);
     for (const listener of this.#secured) await listener.refresh();
     if (this.#isClosed) return;
     this.#timer = this.#ports.timers.after(this.#intervalMs, () => void this.#refresh().catch(this.#ports.stopProcess));

@@ -2,7 +2,7 @@
 import { getCiphers, type SecureContextOptions } from 'node:tls';
 import { userPrincipal } from '@moldau/base';
 import type { TlsListenerOptions } from '@moldau/host';
-import { ConfigError, listenerPrefix, type Settings, splitPrincipals } from '@moldau/settings';
+import { allOf, ConfigError, demand, eachOf, listenerPrefix, type Settings, splitPrincipals } from '@moldau/settings';
 import { allListeners, hasTls, isOfOtherRole, type ListenerConfig, type Listeners } from '../listeners.ts';
 import { parseMappingRules } from './mapping-rules.ts';
 
@@ -34,81 +34,98 @@ export interface TlsConfig {
 
 /** @throws ConfigError */
 export function readTls(settings: Settings, all: Listeners): TlsConfig {
-  const optional = settings.list('ssl.optional.listeners').map((name) => name.toUpperCase());
-  const nodes = principalsOf(settings, 'node.principals');
-  const ofRoles = [...all.roles.values()];
-  const listeners = allListeners(all)
-    .filter(hasTls)
-    .map((listener): ListenerTls => {
-      const { name, protocol } = listener;
-      const own = settings.ofListener(name);
-      const isForNodes = ofRoles.includes(listener);
-      const isAdmin = listener === all.admin;
-      const isOptional = optional.includes(name);
-      const keyStore = keyStoreOf(own);
-      const trustStore = trustStoreOf(own);
-      // As in Kafka (KIP-684), the general setting does not make SASL clients show a certificate.
-      const prefix = protocol === 'SASL_SSL' || isAdmin ? listenerPrefix(name) : '';
-      const usual = isAdmin && trustStore !== undefined ? 'requested' : 'none';
-      const clientAuth = (own.given(`${prefix}ssl.client.auth`) ?? usual) as ListenerTls['clientAuth'];
-      if (keyStore === undefined) {
-        throw new ConfigError(
-          `the listener ${name} has TLS, but ssl.keystore.location is missing: moldau security init makes certificates`,
-        );
-      }
-      // Without a trust store, OpenSSL would accept the certificates of all public authorities.
-      if (trustStore === undefined && (isForNodes || clientAuth !== 'none'))
-        throw new ConfigError(`the listener ${name} checks certificates, but ssl.truststore.location is missing`);
-      if (isOptional && protocol === 'SASL_SSL' && !isForNodes) {
-        throw new ConfigError(
-          `ssl.optional.listeners has ${name}, but a Kafka listener with SASL cannot serve anonymous clients: give them a second listener`,
-        );
-      }
-      const knowsNodes = isForNodes || (isAdmin && clientAuth !== 'none');
-      return {
-        listener,
-        isForNodes,
-        isOptional,
-        keyStore,
-        trustStore,
-        clientAuth,
-        algorithms: algorithmsOf(own),
-        principalOf: parseMappingRules(own.text('ssl.principal.mapping.rules') ?? ''),
-        isNode: knowsNodes ? (subject) => nodes.has(userPrincipal(subject)) : undefined,
-      };
-    });
-  for (const name of optional) {
-    if (!isOfOtherRole(name, all) && !listeners.some(({ listener }) => listener.name === name))
-      throw new ConfigError(`ssl.optional.listeners has ${name}, which is not a listener with TLS`);
-  }
-  const forNodes = listeners.filter(({ isForNodes }) => isForNodes);
-  if (forNodes.length > 0 && forNodes.length < ofRoles.length)
-    throw new ConfigError('only one of GRPC and CONTROLLER has TLS, but nodes connect to both alike: give both TLS');
-  return {
-    listeners,
-    dialsAs: dialsAs(settings, forNodes),
-    adminPrincipals: principalsOf(settings, 'admin.principals'),
-  };
+  const secured = allListeners(all).filter(hasTls);
+  const forNodes = [...all.roles.values()].filter(hasTls);
+  const [listeners, dialler, adminPrincipals] = allOf(
+    () => eachOf(secured, (listener) => listenerTls(settings, listener, all)),
+    () => dialsAs(settings, forNodes),
+    () => principalsOf(settings, 'admin.principals'),
+    () => principalsOf(settings, 'node.principals'),
+    () =>
+      eachOf(optionalListeners(settings), (name) =>
+        demand(
+          isOfOtherRole(name, all) || secured.some((listener) => listener.name === name),
+          `ssl.optional.listeners has ${name}, which is not a listener with TLS`,
+        ),
+      ),
+    () =>
+      demand(
+        forNodes.length === 0 || forNodes.length === all.roles.size,
+        'only one of GRPC and CONTROLLER has TLS, but nodes connect to both alike: give both TLS',
+      ),
+  );
+  return { listeners, dialsAs: listeners.find(({ listener }) => listener === dialler), adminPrincipals };
 }
 
-function dialsAs(settings: Settings, forNodes: readonly ListenerTls[]): ListenerTls | undefined {
+function listenerTls(settings: Settings, listener: ListenerConfig, all: Listeners): ListenerTls {
+  const { name, protocol } = listener;
+  const own = settings.ofListener(name);
+  const isForNodes = [...all.roles.values()].includes(listener);
+  const isAdmin = listener === all.admin;
+  const [keyStore, { trustStore, clientAuth }, isOptional, algorithms, principalOf, nodes] = allOf(
+    () => keyStoreOf(own, name),
+    () => trustOf(own, listener, { isForNodes, isAdmin }),
+    () => {
+      const isListed = optionalListeners(settings).includes(name);
+      demand(
+        !isListed || protocol !== 'SASL_SSL' || isForNodes,
+        `ssl.optional.listeners has ${name}, but a Kafka listener with SASL cannot serve anonymous clients: give them a second listener`,
+      );
+      return isListed;
+    },
+    () => algorithmsOf(own),
+    () => parseMappingRules(own.text('ssl.principal.mapping.rules') ?? ''),
+    () => principalsOf(settings, 'node.principals'),
+  );
+  const knowsNodes = isForNodes || (isAdmin && clientAuth !== 'none');
+  const isNode = knowsNodes ? (subject: string): boolean => nodes.has(userPrincipal(subject)) : undefined;
+  return { listener, isForNodes, isOptional, keyStore, trustStore, clientAuth, algorithms, principalOf, isNode };
+}
+
+function trustOf(
+  own: Settings,
+  { name, protocol }: ListenerConfig,
+  { isForNodes, isAdmin }: Readonly<Record<'isForNodes' | 'isAdmin', boolean>>,
+): Pick<ListenerTls, 'trustStore' | 'clientAuth'> {
+  const trustStore = trustStoreOf(own);
+  // As in Kafka (KIP-684), the general setting does not make SASL clients show a certificate.
+  const prefix = protocol === 'SASL_SSL' || isAdmin ? listenerPrefix(name) : '';
+  const usual = isAdmin && trustStore !== undefined ? 'requested' : 'none';
+  const readClientAuth = () => (own.given(`${prefix}ssl.client.auth`) ?? usual) as ListenerTls['clientAuth'];
+  // Without a trust store, OpenSSL would accept the certificates of all public authorities.
+  demand(
+    trustStore !== undefined || (!isForNodes && readClientAuth() === 'none'),
+    `the listener ${name} checks certificates, but ssl.truststore.location is missing`,
+  );
+  return { trustStore, clientAuth: readClientAuth() };
+}
+
+function optionalListeners(settings: Settings): string[] {
+  return settings.list('ssl.optional.listeners').map((name) => name.toUpperCase());
+}
+
+function dialsAs(settings: Settings, forNodes: readonly ListenerConfig[]): ListenerConfig | undefined {
   const setting = 'security.inter.broker.protocol';
   const protocol = settings.text(setting);
   if (protocol === 'SSL' && forNodes.length === 0)
     throw new ConfigError(`${setting} is SSL, but listener.security.protocol.map gives GRPC and CONTROLLER no TLS`);
   if (protocol !== 'PLAINTEXT') return forNodes[0];
-  const strict = forNodes.find(({ isOptional }) => !isOptional)?.listener.name;
+  const strict = forNodes.find(({ name }) => !optionalListeners(settings).includes(name))?.name;
   if (strict === undefined) return undefined;
   throw new ConfigError(`${setting} is PLAINTEXT, but ${strict} requires TLS: add it to ssl.optional.listeners`);
 }
 
-function keyStoreOf(settings: Settings): StoreSource | undefined {
+function keyStoreOf(settings: Settings, listener: string): StoreSource {
   const place = placeOf(settings, {
     files: ['ssl.keystore.location', 'ssl.key.location'],
     texts: ['ssl.keystore.key', 'ssl.keystore.certificate.chain'],
   });
+  demand(
+    place !== undefined,
+    `the listener ${listener} has TLS, but ssl.keystore.location is missing: moldau security init makes certificates`,
+  );
   const storePassword = settings.text('ssl.keystore.password');
-  return place && { ...place, storePassword, keyPassword: settings.text('ssl.key.password') };
+  return { ...place, storePassword, keyPassword: settings.text('ssl.key.password') };
 }
 
 function trustStoreOf(settings: Settings): StoreSource | undefined {
@@ -135,6 +152,7 @@ function placeOf(
 
 function algorithmsOf(settings: Settings): ListenerTls['algorithms'] {
   const suites = settings.list('ssl.cipher.suites');
+  const ciphers = eachOf(suites, openSslName).join(':');
   // Only the suites of TLS 1.2 have "WITH". OpenSSL would use its defaults for a version without a listed suite.
   const hasSuite = (version: string): boolean =>
     suites.length === 0 || suites.some((suite) => suite.includes('_WITH_') === (version === 'TLSv1.2'));
@@ -144,7 +162,7 @@ function algorithmsOf(settings: Settings): ListenerTls['algorithms'] {
   return {
     minVersion: versions.includes('TLSv1.2') ? 'TLSv1.2' : 'TLSv1.3',
     maxVersion: versions.includes('TLSv1.3') ? 'TLSv1.3' : 'TLSv1.2',
-    ...(suites.length > 0 && { ciphers: suites.map(openSslName).join(':') }),
+    ...(suites.length > 0 && { ciphers }),
   };
 }
 
@@ -159,7 +177,8 @@ function openSslName(suite: string): string {
 /** @throws ConfigError */
 export function principalsOf(settings: Settings, name: string): ReadonlySet<string> {
   const principals = splitPrincipals(settings.text(name));
-  const wrong = principals.find((each) => !/^User:./.test(each));
-  if (wrong === undefined) return new Set(principals);
-  throw new ConfigError(`${name} must be a list like User:a;User:b, but it has ${JSON.stringify(wrong)}`);
+  eachOf(principals, (each) =>
+    demand(/^User:./.test(each), `${name} must be a list like User:a;User:b, but it has ${JSON.stringify(each)}`),
+  );
+  return new Set(principals);
 }

@@ -5,7 +5,7 @@
 import path from 'node:path';
 import { assert, INT32_MAX, type NodeId } from '@moldau/base';
 import { shardFolderName } from '@moldau/metadata';
-import { ConfigError, NODE_CONFIGS } from '@moldau/settings';
+import { allOf, ConfigError, demand, eachOf, NODE_CONFIGS } from '@moldau/settings';
 import { type Address, formatAddress, PORT_MAX, parseAddress } from '../address.ts';
 import type { ListenerConfig } from '../listeners.ts';
 import type { NodeConfig } from '../node-config.ts';
@@ -31,9 +31,17 @@ interface ShardListener {
 /** @throws ConfigError if derived ids or ports collide, or are out of bounds */
 export function planShards(unit: NodeConfig, count: number): ShardPlan[] {
   const indexes = Array.from({ length: count }, (_, index) => index);
-  checkIds(unit, indexes);
-  checkPorts(unit, indexes);
-  const shared = { 'broker.unit': unit.nodeId, 'broker.shards': count, ...dividedBudgets(unit, count) };
+  const [budgets] = allOf(
+    () => dividedBudgets(unit, count),
+    () =>
+      demand(
+        unit.unit === undefined,
+        'broker.unit cannot be set together with broker.shards, which derives it: remove it',
+      ),
+    () => checkIds(unit, indexes),
+    () => checkPorts(unit, indexes),
+  );
+  const shared = { 'broker.unit': unit.nodeId, 'broker.shards': count, ...budgets };
   return indexes.map((index) => {
     const own = index === 0 ? {} : ownSettings(unit, index);
     const settings = { ...Object.fromEntries(unit.settings.allGiven), ...shared, ...own };
@@ -92,8 +100,8 @@ function listenersOf({ listeners, settings }: NodeConfig, index: number): ShardL
 
 function dividedBudgets({ settings }: NodeConfig, count: number): Record<string, number> {
   const divided: Record<string, number> = {};
-  for (const { name, type } of NODE_CONFIGS) {
-    if (!SHARED_BUDGETS.includes(name) || settings.given(name) === undefined) continue;
+  eachOf(NODE_CONFIGS, ({ name, type }) => {
+    if (!SHARED_BUDGETS.includes(name) || settings.given(name) === undefined) return;
     assert(type.kind === 'integer', 'a budget is a number of bytes', { name });
     const bytes = Math.floor(settings.integer(name) / count);
     if (bytes < type.min) {
@@ -102,13 +110,11 @@ function dividedBudgets({ settings }: NodeConfig, count: number): Record<string,
       );
     }
     divided[name] = bytes;
-  }
+  });
   return divided;
 }
 
 function checkIds(unit: NodeConfig, indexes: readonly number[]): void {
-  if (unit.unit !== undefined)
-    throw new ConfigError('broker.unit cannot be set together with broker.shards, which derives it: remove it');
   const step = unit.settings.integer('broker.shard.id.step');
   if (unit.nodeId >= step) {
     throw new ConfigError(

@@ -70,6 +70,11 @@ async function openTls(given: Given = {}, clock = systemClock) {
   return { tls, config, metric, log: () => log.join('\n') };
 }
 
+test('TLS start: one message names each store that cannot be read', async () => {
+  const missing = { 'ssl.keystore.location': ssl.path('no-keys'), 'ssl.truststore.location': ssl.path('no-trust') };
+  await expect(openTls(missing)).rejects.toThrow(/no-keys cannot be used.*\n.*no-trust cannot be used/);
+});
+
 /** Opens a gRPC and a byte listener that answer with the principal. Their clients return that, or the rejection. */
 async function serve(given: Given = {}, hooks: Pick<RpcListenOptions, 'authenticate' | 'onDenied'> = {}) {
   const opened = await openTls(given);

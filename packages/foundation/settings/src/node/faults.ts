@@ -29,3 +29,28 @@ export class Faults {
     return new ConfigError([...this.#lines].join('\n'));
   }
 }
+
+/**
+ * Runs readers that do not depend on each other, so that the fault of one hides no other. Returns their results.
+ *
+ * @throws ConfigError with the faults of all
+ */
+export function allOf<Results extends readonly unknown[]>(
+  ...readers: { readonly [Index in keyof Results]: () => Results[Index] }
+): Results {
+  return eachOf(readers as readonly (() => unknown)[], (read) => read()) as unknown as Results;
+}
+
+/** Maps the items of a list. @throws ConfigError with the faults of all */
+export function eachOf<Item, Result>(items: Iterable<Item>, read: (item: Item) => Result): Result[] {
+  const faults = new Faults();
+  const results: Result[] = [];
+  for (const item of items) faults.of(() => results.push(read(item)));
+  if (faults.count > 0) throw faults.error();
+  return results;
+}
+
+/** @throws ConfigError with the fault, unless the condition is met */
+export function demand(isMet: boolean, fault: string): asserts isMet {
+  if (!isMet) throw new ConfigError(fault);
+}
