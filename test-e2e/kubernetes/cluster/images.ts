@@ -83,14 +83,9 @@ async function build(hub: Hub, checkout: string, { image, archive }: Version): P
   await bootGuest(hub, { name, servers: [{ argv: ['dockerd', ...flags({ host, 'config-file': config })], socket }] });
   try {
     const docker = (...argv: string[]): Promise<string> => hub.run(['docker', `--host=${host}`, ...argv]);
-    await hub.run([
-      'sh',
-      '-c',
-      '"$0" "$1" >"$2"',
-      path.join(checkout, 'deploy/image/make-base.sh'),
-      process.execPath,
-      base,
-    ]);
+    // The base has nothing of the checkout, and an earlier script may not know the libraries of this Node.
+    const makeBase = path.join(ROOT, 'deploy/image/make-base.sh');
+    await hub.run(['sh', '-c', '"$0" "$1" >"$2"', makeBase, process.execPath, base]);
     await docker('import', base, 'base');
     const pause = 'FROM base\nUSER 65535:65535\nENTRYPOINT ["/bin/sleep", "infinity"]\n';
     await docker('build', `--tag=${PAUSE_IMAGE}`, path.dirname(hub.write('builder/pause/Dockerfile', pause)));
