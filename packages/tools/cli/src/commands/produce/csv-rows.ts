@@ -70,7 +70,8 @@ export class CsvRows {
 
   /** Looks for the header in the first lines, which must still be read. Returns false if it would like to see more. */
   preview(lines: readonly string[]): boolean {
-    const { index, isEarly } = findHeader(lines, this.#separator);
+    const { index, isEarly, separator } = findHeader(lines, this.#separator);
+    this.#separator ??= separator;
     this.#titleLines = index;
     return !isEarly;
   }
@@ -94,7 +95,7 @@ export class CsvRows {
     if (cells.length < names.length || filled.length > names.length) {
       throw usageError(
         `the row has ${counted(cells.length, 'cell')}, but the columns are ${shortened(JSON.stringify(names))}`,
-        'quote a cell that contains the separator, put an empty line between a title and the header, or give --separator',
+        'quote a cell that contains the separator, or give --separator; a title needs one cell, and an empty line between it and the header',
       );
     }
     const cellOf = (index: number | undefined): string | undefined => (index === undefined ? undefined : cells[index]);
