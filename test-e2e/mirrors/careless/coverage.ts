@@ -1,9 +1,10 @@
 import { printedCounts } from './checkers/counts.ts';
+import { wasRefused } from './checkers/forced.ts';
 import { isBinding } from './checkers/rights.ts';
 import { miscounts } from './checkers/streams.ts';
 import { brokenTransfers } from './checkers/transactions.ts';
 import { writesUnder } from './checkers/users.ts';
-import { type Command, commandsOf, type History, isForced, overlap } from './history.ts';
+import { type Command, commandsOf, concerns, type History, isForced, otherSide, overlap, TOPICS } from './history.ts';
 import type { Run } from './run-seed.ts';
 
 /** Names each thing that a seed has exercised, as often as it has. */
@@ -47,6 +48,13 @@ function* exercisedBusiness(history: History): Generator<string> {
   }
   if (history.audit === undefined) return;
   if (history.audit.balances.size > 0) yield 'sums are checked';
+  const leftBehind = commandsOf(history, 'failover')
+    .filter((each) => isForced(each) && concerns(each, TOPICS.entries) && !wasRefused(each))
+    .flatMap(({ side, startMs }) => {
+      const last = history.writes.findLast(({ topic, atMs }) => topic === TOPICS.entries && atMs < startMs);
+      return last?.side === otherSide(side) ? last : [];
+    });
+  for (const _ of new Set(leftBehind)) yield 'a forced failover leaves the side of the business';
   // Several commands can be one failover. The first that may have done a harm stands for it.
   const causes = (harms: Iterable<{ readonly forced: readonly Command[] }>): Set<Command> =>
     new Set(

@@ -29,7 +29,9 @@ export class Operators {
     this.#stage = stage;
     this.#copiers = copiers;
     this.#programs = programs;
-    this.#may = { force: stage.random.chance(0.5), delete: stage.random.chance(0.2) };
+    const drawn = { force: stage.random.chance(0.5), delete: stage.random.chance(0.2) };
+    // The draws depend on the timing of the business. An even seed must stay one in which nothing is excused.
+    this.#may = stage.isBusy ? { ...drawn, force: stage.seed % 2 === 1 } : drawn;
   }
 
   /** Resolves when all faults and all commands have ended. */

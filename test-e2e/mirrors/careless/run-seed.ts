@@ -15,9 +15,6 @@ import { Witness } from './witness.ts';
 /** Time in which a healthy mirror copies a new topic with its records, and a revocation. */
 const COPY_MS = 8_000;
 
-/** Lower seeds have only records and ACLs. They are quicker, and their operators get further. */
-export const FIRST_BUSY_SEED = 1_001;
-
 export interface Run {
   readonly history: History;
   readonly events: Stage['events'];
@@ -44,7 +41,7 @@ export async function runSeed(seed: number): Promise<Run> {
       brokerConfig: ({ world, host }) => ({ logObserver: witness.observer(world, host), log: {} }),
     },
     async (world) => {
-      const stage = new Stage(world, witness, seed >= FIRST_BUSY_SEED);
+      const stage = new Stage(world, witness, seed);
       await play(stage);
       resolve({ history: stage.history, events: stage.events, traceHash: world.scheduler.traceHash });
     },

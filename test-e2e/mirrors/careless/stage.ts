@@ -5,10 +5,13 @@ import type { Witness } from './witness.ts';
 
 export type Ports = MirrorWorld['ports'];
 
+/** Lower seeds have only records and ACLs, and are quicker. */
+export const FIRST_BUSY_SEED = 1_001;
 const DAY_MS = 86_400_000;
 
 /** The two sites of one seed: their machines, the link between them, their date, and the choices of the seed. */
 export class Stage {
+  readonly seed: number;
   readonly world: MirrorWorld;
   readonly witness: Witness;
   readonly history: History;
@@ -23,8 +26,9 @@ export class Stage {
   #wallOffsetMs = 0;
   #isCut = false;
 
-  constructor(world: MirrorWorld, witness: Witness, isBusy: boolean) {
-    this.isBusy = isBusy;
+  constructor(world: MirrorWorld, witness: Witness, seed: number) {
+    this.seed = seed;
+    this.isBusy = seed >= FIRST_BUSY_SEED;
     this.world = world;
     this.witness = witness;
     this.history = witness.history;
