@@ -32,6 +32,8 @@ export class Ghost {
   readonly blameless: Set<NodeId> = new Set();
   /** The brokers of the healthy core whose link to one sick part is bad. */
   readonly linkEnds: Set<NodeId> = new Set();
+  /** The sick brokers whose flaps are so short that they may be blamed on the healthy end of a link. */
+  readonly brieflyFlapping: Set<NodeId> = new Set();
   /** Maps `term voter-replica` to the candidate, from votes that left a node. */
   readonly votes: Map<string, string> = new Map();
   /** Directories of second processes with the id of a controller. */

@@ -28,6 +28,11 @@ interface Range {
   readonly end: number;
 }
 
+interface Rhythm {
+  readonly stallMs: number;
+  readonly pauseMs: number;
+}
+
 /** From flushes of some 60 ms to flushes of several seconds. */
 const CRAWL_FACTOR: Range = { start: 100, end: 10_000 };
 const CRAWL_LATENCY_MS: Range = { start: 100, end: 2_000 };
@@ -46,6 +51,8 @@ export class LastingFaults {
   readonly descriptions: string[] = [];
   /** The sum of the usual waits of those faults that only make a broker slow, and are no reason to demote it. */
   toleratedMs = 0;
+  /** The sick brokers whose links flap so briefly that only some flaps count as stalls. */
+  readonly brieflyFlappingIds: NodeId[] = [];
   readonly #world: World;
   readonly #random: SimRandom;
   readonly #division: Division;
@@ -108,7 +115,7 @@ export class LastingFaults {
         this.#heals.push(hang());
         return `${what} for ${of}`;
       case 'disk stutters':
-        return `${what} for ${of} ${this.#repeat(part, hang, STUTTER_PAUSE_MS)}`;
+        return `${what} for ${of} ${this.#repeat(part, hang, this.#rhythm(STUTTER_PAUSE_MS))}`;
       case 'disk crawls': {
         const factor = Math.round(this.#draw(CRAWL_FACTOR));
         this.#delays(part, (factor * SYNC_MS_MAX) / 2);
@@ -171,8 +178,11 @@ export class LastingFaults {
       case 'links are cut':
         this.#heals.push(cut());
         return what;
-      case 'links flap':
-        return `${what} ${this.#repeat(part, cut, FLAP_PAUSE_MS)}`;
+      case 'links flap': {
+        const rhythm = this.#rhythm(FLAP_PAUSE_MS);
+        if (rhythm.stallMs < TOLERATED_MS) this.brieflyFlappingIds.push(...part.brokerIds);
+        return `${what} ${this.#repeat(part, cut, rhythm)}`;
+      }
       case 'links lose large packets':
         for (const link of links) network.loseLargePackets(...link, oneWay);
         this.#heals.push(mend);
@@ -215,10 +225,13 @@ export class LastingFaults {
     return [...nodes.map(({ host }) => host), ...(peers === 'everybody' ? this.#clientHosts : [])];
   }
 
+  #rhythm(pauses: Range): Rhythm {
+    return { stallMs: Math.round(this.#draw(STALL_MS)), pauseMs: Math.round(this.#draw(pauses)) };
+  }
+
   /** Begins and ends a stall again and again, and returns a text about its rhythm. */
-  #repeat(part: Part, begin: () => () => void, pauses: Range): string {
+  #repeat(part: Part, begin: () => () => void, { stallMs, pauseMs }: Rhythm): string {
     const { scheduler } = this.#world;
-    const [stallMs, pauseMs] = [Math.round(this.#draw(STALL_MS)), Math.round(this.#draw(pauses))];
     this.#delays(part, stallMs);
     const about = (ms: number): number => ms * this.#random.between(0.75, 1.25);
     let end: (() => void) | undefined;

@@ -66,6 +66,7 @@ export class LastingPhase {
     faults.strike(this.#plan);
     for (const brokerId of faults.blamelessIds) world.ghost.blameless.add(brokerId);
     for (const brokerId of faults.linkEndIds) world.ghost.linkEnds.add(brokerId);
+    for (const brokerId of faults.brieflyFlappingIds) world.ghost.brieflyFlapping.add(brokerId);
     for (const each of running) each.slackMs = each.probe.waitsMax * faults.toleratedMs;
     this.outcome = { faults: faults.descriptions, judgedCount: judged.length, outMsMax: 0 };
     const period = { startMs: world.nowMs, endMs: world.nowMs + BOUND_MS + this.#plan.watchMs };

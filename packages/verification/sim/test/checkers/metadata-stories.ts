@@ -84,7 +84,12 @@ const withDemoted = (
   image(
     offset,
     state,
-    [1, 2, 3, 4, 5].map((id) => brokerState(id, demotedIds.includes(id) ? { demotion: { ...DEMOTION, part } } : {})),
+    [1, 2, 3, 4, 5].map((id) =>
+      brokerState(
+        id,
+        demotedIds.includes(id) ? { demotion: { ...DEMOTION, part, peerIds: part === 'link' ? [5] : [] } } : {},
+      ),
+    ),
   );
 
 function committedWith(prepare: (ghost: Ghost) => void, ...states: readonly State[]): () => readonly Observation[] {
@@ -154,6 +159,21 @@ export const METADATA_STORIES: Readonly<Record<string, readonly Story[]>> = {
         withDemoted(1, []),
         withDemoted(2, [2], partition(), 'link'),
         withDemoted(3, [brokerId], partition(), part),
+      ),
+    })),
+    // Short flaps excuse one demotion, and only for that link.
+    ...[
+      [withDemoted(2, [2], partition(), 'link'), withDemoted(3, [3], partition(), 'link')],
+      [withDemoted(2, [3])],
+    ].map((states) => ({
+      complaint: /broker 3 is demoted/,
+      steps: committedWith(
+        ({ blameless, brieflyFlapping }) => {
+          blameless.add(2).add(3);
+          brieflyFlapping.add(5);
+        },
+        withDemoted(1, []),
+        ...states,
       ),
     })),
   ],
