@@ -1,7 +1,7 @@
 /** What the chart's operator does while pods fail or the quorum is lost. Each test can run alone. */
 import { renameSync } from 'node:fs';
-import { expect, test } from 'vitest';
-import { eventually } from './cluster/eventually.ts';
+import { expect, test, vi } from 'vitest';
+import { eventually, WAIT_SECONDS } from './cluster/eventually.ts';
 import { BROKERS, BUDGET_SAYS_NO, CHANGED, detachVolume, evict, expectReplicasOn, volumeOf } from './node-pods.ts';
 import { LOCKED, TIMEOUT } from './release.ts';
 import { useCluster } from './suite.ts';
@@ -97,7 +97,8 @@ test('broker that crashes for good: only it can be evicted, and a rollout passes
     await release.kubectl('delete', 'pod', 'moldau-broker-3', TIMEOUT);
     await release.untilStatus('evictions', /no broker may be evicted except moldau-broker-3/);
     await expect(evict(release, 'moldau-broker-0')).rejects.toThrow(BUDGET_SAYS_NO);
-    await evict(release, 'moldau-broker-3');
+    // Until each new start has crashed it might be catching up, and the budget is closed. A drain asks again too.
+    await vi.waitFor(() => evict(release, 'moldau-broker-3'), { interval: 5_000, timeout: WAIT_SECONDS * 1_000 });
     await release.moldau('cluster', 'config', 'set', 'auto.repair.delay.ms=10000');
     await release.untilStatus('evictions', /no budget is held/);
     await upgrade({ brokers: CHANGED });
