@@ -5,7 +5,7 @@ import { LEVEL_18_COMMIT } from '../support/old-version.ts';
 import { sampled } from '../support/tier.ts';
 import { eventually } from './cluster/eventually.ts';
 import { BROKERS, detachVolume, evict, expectReplicasOn } from './node-pods.ts';
-import { type Release, TIMEOUT } from './release.ts';
+import { LOCKED, type Release, TIMEOUT } from './release.ts';
 import { useCluster } from './suite.ts';
 import { expectNoDrift, helm, likeArgo } from './tools.ts';
 import { useTrials } from './trial.ts';
@@ -36,7 +36,7 @@ describe.each(sampled(TOOLS, TOOLS.length))('through %s', (name, tool) => {
     expect(await release.processes()).toEqual(before);
   });
 
-  test(`upgrade: a release of ${LEVEL_18_COMMIT} waits for a broker that is down, and returns to its image`, async () => {
+  test(`upgrade: a release of ${LEVEL_18_COMMIT} waits for a broker that is down, and returns to its chart`, async () => {
     const { release, load, underLoad, upgrade } = await fresh({}, { tool, commit: LEVEL_18_COMMIT });
     const others = (await release.processes()).slice(1, 3);
     await underLoad(`${name}: upgrade from ${LEVEL_18_COMMIT} while a broker is down`, async () => {
@@ -58,17 +58,19 @@ describe.each(sampled(TOOLS, TOOLS.length))('through %s', (name, tool) => {
       await Promise.all([upgrade(), watch()]);
     });
     expect(await oldPods(release)).toEqual([]);
-    const { image } = await release.cluster.load(LEVEL_18_COMMIT);
-    await underLoad(`${name}: back to the image of ${LEVEL_18_COMMIT}`, () => upgrade({ image }));
+    const old = await release.cluster.load(LEVEL_18_COMMIT);
+    await underLoad(`${name}: back to ${LEVEL_18_COMMIT}`, () => tool(release, old, [LOCKED]));
     expect(await oldPods(release)).toHaveLength(6);
     const byAge = (await release.nodes())
       .map(({ metadata }) => metadata)
       .sort((a, b) => a.creationTimestamp.localeCompare(b.creationTimestamp));
     expect(byAge.slice(0, 3).map((each) => each.name)).toEqual(BROKERS.toReversed());
-    await underLoad(`${name}: 4 brokers with that image`, () => upgrade({ image, brokers: { replicas: 4 } }));
-    await underLoad(`${name}: 3 brokers with that image`, async () => {
+    await underLoad(`${name}: 4 brokers with that version`, () =>
+      tool(release, old, [LOCKED, { brokers: { replicas: 4 } }]),
+    );
+    await underLoad(`${name}: 3 brokers with that version`, async () => {
       await expectReplicasOn(release, 3);
-      await upgrade({ image });
+      await tool(release, old, [LOCKED]);
     });
   });
 });
