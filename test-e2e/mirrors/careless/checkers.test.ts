@@ -338,6 +338,10 @@ const STORIES: Record<keyof typeof CHECKERS, Record<string, readonly [passes: St
       [setPassword(...SIDES), east, revoke('east'), east, drop('west'), west],
       [setPassword(...SIDES), east, revoke('east'), east, west],
     ],
+    'a new mirror keeps the passwords of its target': [
+      [setPassword(...SIDES), east, revoke('east'), east, type('west', 'create dr'), end('west')],
+      [type('west', 'create dr'), setPassword(...SIDES), east, revoke('east'), east, end('west')],
+    ],
     'an old source learns it only by a failback': [
       [grant, forced, west, revoke('west'), west, east],
       [grant, forced, west, revoke('west'), west, failback, east],

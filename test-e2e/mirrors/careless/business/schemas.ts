@@ -1,3 +1,4 @@
+import { MoldauError } from '@moldau/client';
 import { DEFAULT_CONTEXT } from '@moldau/registry-client';
 import { planVersion, proposalOf } from '../../../../packages/services/registry/src/core/registration.ts';
 import { topicSpec } from '../../../../packages/services/registry/src/store/schemas-topic.ts';
@@ -18,13 +19,15 @@ export class Registry {
   readonly #reader: TopicReader;
   readonly #writer: TopicWriter;
   #isRegistering = true;
+  #hasEnded = false;
   #count = 0;
 
   constructor(app: App) {
     const { client } = app;
     this.#app = app;
-    this.#reader = new TopicReader(client, TOPICS.schemas, client.ports.logger, {}, undefined);
+    this.#reader = readerOf(app);
     this.#writer = new TopicWriter(client, this.#reader, topicSpec(TOPICS.schemas, undefined));
+    this.#reader.failed.then((failure) => this.#end(failure)).catch(app.stage.world.ports.stopProcess);
   }
 
   /** Once the topic has a copy, some schemas also go to the side that the programs do not use. */
@@ -44,9 +47,17 @@ export class Registry {
 
   /** Sets the schema of each id that either side has given out, and this one knows. */
   async lookUp(schemas: Map<number, string>): Promise<void> {
-    await this.#reader.catchUp();
+    const reader = this.#hasEnded ? readerOf(this.#app) : this.#reader;
+    await reader.catchUp();
     for (const { id } of this.#app.stage.history.registrations)
-      for (const { schema } of this.#reader.state.withId(DEFAULT_CONTEXT, id)) schemas.set(id, schema);
+      for (const { schema } of reader.state.withId(DEFAULT_CONTEXT, id)) schemas.set(id, schema);
+  }
+
+  /** The last operator may delete a copy, and mirror it anew. Nothing else may end a registry. */
+  #end(failure: unknown): void {
+    if (!(failure instanceof MoldauError && failure.code === 'UNKNOWN_TOPIC_OR_PARTITION')) throw failure;
+    this.#hasEnded = true;
+    this.#app.stage.note('a registry ends, because its topic is deleted', this.#app.now.side);
   }
 
   async #register(): Promise<void> {
@@ -63,4 +74,8 @@ export class Registry {
     });
     stage.history.registrations.push({ ...now, id, schema });
   }
+}
+
+function readerOf({ client }: App): TopicReader {
+  return new TopicReader(client, TOPICS.schemas, client.ports.logger, {}, undefined);
 }

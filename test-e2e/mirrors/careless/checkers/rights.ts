@@ -1,9 +1,20 @@
-import { type History, includes, otherSide, type Right, SIDES, type Side, type Span, writeText } from '../history.ts';
+import {
+  commandsOf,
+  type History,
+  includes,
+  otherSide,
+  type Right,
+  SIDES,
+  type Side,
+  type Span,
+  writeText,
+} from '../history.ts';
 import { unfencedSpans } from './forced.ts';
 
 /** A right that was revoked on the side in use holds on no side that accepts records later, and in the end on neither. */
 export function* revokedStaysRevoked(history: History): Generator<string> {
-  for (const right of [...history.rights, ...history.passwords].filter((each) => isBinding(history, each))) {
+  const copied = history.passwords.filter((each) => !precedesMirror(history, each));
+  for (const right of [...history.rights, ...copied].filter((each) => isBinding(history, each))) {
     const { user, topic, revoked } = right;
     const write = history.writes
       .filter(
@@ -15,6 +26,11 @@ export function* revokedStaysRevoked(history: History): Generator<string> {
     for (const side of SIDES)
       if (allows(right, side, Infinity)) yield `${user} has a revoked right in ${side} in the end`;
   }
+}
+
+/** A mirror leaves alone the users that its target had before it, as after the deletion of an earlier mirror. */
+function precedesMirror(history: History, password: Right): boolean {
+  return commandsOf(history, 'create').some(({ side, code, startMs }) => code === 0 && allows(password, side, startMs));
 }
 
 export function allows({ allowed }: Right, side: Side, atMs: number): boolean {
