@@ -3,8 +3,8 @@ import type { StreamMethod, UnaryMethod } from '@moldau/base';
 import { lengthDelimitedEnd, readMapEntry, type MessageCodec, messageCodec, readNested, writeNested } from '../codec.ts';
 import { int64Read, int64Write } from '../int64.ts';
 import { type EnumCodec, enumCodec } from '../enum-codec.ts';
-import { AclFilter, AddVoterRequest, AddVoterResponse, AdoptionResponse, AlterClientQuotasRequest, AlterClientQuotasResponse, AlterConfigsRequest, AlterConfigsResponse, AlterMirrorRequest, AlterMirrorResponse, AlterPartitionReassignmentsRequest, AlterPartitionReassignmentsResponse, AlterScramCredentialsRequest, AlterScramCredentialsResponse, AlterTeamsRequest, AlterTeamsResponse, BeginAdoptionRequest, CreateAclsRequest, CreateAclsResponse, CreatePartitionsRequest, CreatePartitionsResponse, CreateTopicsRequest, CreateTopicsResponse, DeclareListsRequest, DeclareListsResponse, DeclareQueueRequest, DeclareQueueResponse, DeleteAclsRequest, DeleteAclsResponse, DeleteTopicsRequest, DeleteTopicsResponse, DescribeFeaturesRequest, DescribeFeaturesResponse, DescribeQuorumRequest, DescribeQuorumResponse, ElectLeadersRequest, ElectLeadersResponse, ImportUsersRequest, ImportUsersResponse, MayStopRequest, MayStopResponse, MirrorGuard, Outcome, RemoveVoterRequest, RemoveVoterResponse, RepairReplicaRequest, RepairReplicaResponse, ResetStoreRequest, ResetStoreResponse, UnregisterBrokerRequest, UnregisterBrokerResponse, UpdateFeaturesRequest, UpdateFeaturesResponse } from './controller-v1.ts';
-import { Acl, DeclaredListRecord, Membership, QueueRecord, QuotaEntityPart, ScramCredentialRecord, aclOperationCodec, aclResourceTypeCodec, configResourceTypeCodec, scramMechanismCodec, type AclOperation, type AclResourceType, type ConfigResourceType, type ScramMechanism } from './metadata-v1.ts';
+import { AclFilter, AddVoterRequest, AddVoterResponse, AdoptionResponse, AlterClientQuotasRequest, AlterClientQuotasResponse, AlterConfigsRequest, AlterConfigsResponse, AlterMirrorPointRequest, AlterMirrorPointResponse, AlterMirrorRequest, AlterMirrorResponse, AlterPartitionReassignmentsRequest, AlterPartitionReassignmentsResponse, AlterScramCredentialsRequest, AlterScramCredentialsResponse, AlterTeamsRequest, AlterTeamsResponse, BeginAdoptionRequest, CreateAclsRequest, CreateAclsResponse, CreatePartitionsRequest, CreatePartitionsResponse, CreateTopicsRequest, CreateTopicsResponse, DeclareListsRequest, DeclareListsResponse, DeclareQueueRequest, DeclareQueueResponse, DeleteAclsRequest, DeleteAclsResponse, DeleteTopicsRequest, DeleteTopicsResponse, DescribeFeaturesRequest, DescribeFeaturesResponse, DescribeQuorumRequest, DescribeQuorumResponse, ElectLeadersRequest, ElectLeadersResponse, ImportUsersRequest, ImportUsersResponse, MayStopRequest, MayStopResponse, MirrorGuard, Outcome, RemoveVoterRequest, RemoveVoterResponse, RepairReplicaRequest, RepairReplicaResponse, ResetStoreRequest, ResetStoreResponse, UnregisterBrokerRequest, UnregisterBrokerResponse, UpdateFeaturesRequest, UpdateFeaturesResponse } from './controller-v1.ts';
+import { Acl, DeclaredListRecord, Membership, MirrorScope, PointPosition, QueueRecord, QuotaEntityPart, ScramCredentialRecord, aclOperationCodec, aclResourceTypeCodec, configResourceTypeCodec, scramMechanismCodec, type AclOperation, type AclResourceType, type ConfigResourceType, type ScramMechanism } from './metadata-v1.ts';
 
 const NO_BYTES = new Uint8Array(0);
 
@@ -9392,6 +9392,7 @@ export interface MirrorSourceRequest {
   readonly question:
     | { readonly kind: 'alter'; readonly value: AlterMirrorRequest }
     | { readonly kind: 'ends'; readonly value: FinalEndsRequest }
+    | { readonly kind: 'cut'; readonly value: CutRequest }
     | undefined;
 }
 export const MirrorSourceRequest: MessageCodec<MirrorSourceRequest> = messageCodec<MirrorSourceRequest>({
@@ -9404,6 +9405,9 @@ export const MirrorSourceRequest: MessageCodec<MirrorSourceRequest> = messageCod
         break;
       case 'ends':
         writeNested(w, 26, FinalEndsRequest, m.question.value);
+        break;
+      case 'cut':
+        writeNested(w, 34, CutRequest, m.question.value);
         break;
     }
   },
@@ -9421,6 +9425,9 @@ export const MirrorSourceRequest: MessageCodec<MirrorSourceRequest> = messageCod
           break;
         case 26:
           question = { kind: 'ends', value: readNested(r, FinalEndsRequest) };
+          break;
+        case 34:
+          question = { kind: 'cut', value: readNested(r, CutRequest) };
           break;
         default:
           r.skipType(tag & 7);
@@ -9481,15 +9488,17 @@ export interface MirrorSourceResponse {
   readonly ends: readonly MirroredResult[];
   /** Those in the scope of the fence. */
   readonly topics: readonly FencedTopic[];
+  readonly cut?: Cut | undefined;
 }
 export const MirrorSourceResponse: MessageCodec<MirrorSourceResponse> = messageCodec<MirrorSourceResponse>({
-  empty: () => ({ errorCode: 0, message: '', altered: undefined, ends: [], topics: [] }),
+  empty: () => ({ errorCode: 0, message: '', altered: undefined, ends: [], topics: [], cut: undefined }),
   write(w, m) {
     if (m.errorCode !== 0) w.uint32(8).int32(m.errorCode);
     if (m.message !== '') w.uint32(18).string(m.message);
     if (m.altered !== undefined) writeNested(w, 26, AlterMirrorResponse, m.altered);
     for (const item of m.ends) writeNested(w, 34, MirroredResult, item);
     for (const item of m.topics) writeNested(w, 42, FencedTopic, item);
+    if (m.cut !== undefined) writeNested(w, 50, Cut, m.cut);
   },
   read(r, end) {
     let errorCode: number = 0;
@@ -9497,6 +9506,7 @@ export const MirrorSourceResponse: MessageCodec<MirrorSourceResponse> = messageC
     let altered: AlterMirrorResponse | undefined = undefined;
     const ends: MirroredResult[] = [];
     const topics: FencedTopic[] = [];
+    let cut: Cut | undefined = undefined;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -9515,11 +9525,172 @@ export const MirrorSourceResponse: MessageCodec<MirrorSourceResponse> = messageC
         case 42:
           topics.push(readNested(r, FencedTopic));
           break;
+        case 50:
+          cut = readNested(r, Cut);
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { errorCode, message, altered, ends, topics };
+    return { errorCode, message, altered, ends, topics, cut };
+  },
+});
+
+/**
+ * Asks for a cut: a moment after this request at which each committed transaction has all its markers, and no other one
+ * has a commit marker. It goes to the broker with the lowest id in the caller's metadata. Below level 19 of
+ * metadata.version, the error is UNSUPPORTED_VERSION.
+ */
+export interface CutRequest {
+  readonly scope?: MirrorScope | undefined;
+  /** These are in the cut, even if they have no transactions any more. */
+  readonly topicIds: readonly string[];
+  /** Only asks how far the partitions of `topic_ids` are compacted now. It delays no commit, and the answer is no cut. */
+  readonly isCheck: boolean;
+}
+export const CutRequest: MessageCodec<CutRequest> = messageCodec<CutRequest>({
+  empty: () => ({ scope: undefined, topicIds: [], isCheck: false }),
+  write(w, m) {
+    if (m.scope !== undefined) writeNested(w, 10, MirrorScope, m.scope);
+    for (const item of m.topicIds) w.uint32(18).string(item);
+    if (m.isCheck !== false) w.uint32(24).bool(m.isCheck);
+  },
+  read(r, end) {
+    let scope: MirrorScope | undefined = undefined;
+    const topicIds: string[] = [];
+    let isCheck: boolean = false;
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          scope = readNested(r, MirrorScope);
+          break;
+        case 18:
+          topicIds.push(r.string());
+          break;
+        case 24:
+          isCheck = r.bool();
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { scope, topicIds, isCheck };
+  },
+});
+
+export interface Cut {
+  /** Those in the scope that have transactions in any partition, and that the caller may read. */
+  readonly topics: readonly CutTopic[];
+  /**
+   * Of the groups in the scope that have committed in a transaction, and that the caller may describe. Only for topics in
+   * the scope that it may describe.
+   */
+  readonly positions: readonly PointPosition[];
+}
+export const Cut: MessageCodec<Cut> = messageCodec<Cut>({
+  empty: () => ({ topics: [], positions: [] }),
+  write(w, m) {
+    for (const item of m.topics) writeNested(w, 10, CutTopic, item);
+    for (const item of m.positions) writeNested(w, 18, PointPosition, item);
+  },
+  read(r, end) {
+    const topics: CutTopic[] = [];
+    const positions: PointPosition[] = [];
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          topics.push(readNested(r, CutTopic));
+          break;
+        case 18:
+          positions.push(readNested(r, PointPosition));
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { topics, positions };
+  },
+});
+
+export interface CutTopic {
+  readonly name: string;
+  readonly topicId: string;
+  /** By partition. */
+  readonly partitions: readonly CutPartition[];
+}
+export const CutTopic: MessageCodec<CutTopic> = messageCodec<CutTopic>({
+  empty: () => ({ name: '', topicId: '', partitions: [] }),
+  write(w, m) {
+    if (m.name !== '') w.uint32(10).string(m.name);
+    if (m.topicId !== '') w.uint32(18).string(m.topicId);
+    for (const item of m.partitions) writeNested(w, 26, CutPartition, item);
+  },
+  read(r, end) {
+    let name: string = '';
+    let topicId: string = '';
+    const partitions: CutPartition[] = [];
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          name = r.string();
+          break;
+        case 18:
+          topicId = r.string();
+          break;
+        case 26:
+          partitions.push(readNested(r, CutPartition));
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { name, topicId, partitions };
+  },
+});
+
+export interface CutPartition {
+  readonly startOffset: number;
+  readonly stableOffset: number;
+  readonly endOffset: number;
+  /** No record at or above this offset has made compaction remove another record. */
+  readonly compactedOffset: number;
+}
+export const CutPartition: MessageCodec<CutPartition> = messageCodec<CutPartition>({
+  empty: () => ({ startOffset: 0, stableOffset: 0, endOffset: 0, compactedOffset: 0 }),
+  write(w, m) {
+    if (m.startOffset !== 0) int64Write(w.uint32(8), m.startOffset);
+    if (m.stableOffset !== 0) int64Write(w.uint32(16), m.stableOffset);
+    if (m.endOffset !== 0) int64Write(w.uint32(24), m.endOffset);
+    if (m.compactedOffset !== 0) int64Write(w.uint32(32), m.compactedOffset);
+  },
+  read(r, end) {
+    let startOffset: number = 0;
+    let stableOffset: number = 0;
+    let endOffset: number = 0;
+    let compactedOffset: number = 0;
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 8:
+          startOffset = int64Read(r);
+          break;
+        case 16:
+          stableOffset = int64Read(r);
+          break;
+        case 24:
+          endOffset = int64Read(r);
+          break;
+        case 32:
+          compactedOffset = int64Read(r);
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { startOffset, stableOffset, endOffset, compactedOffset };
   },
 });
 
@@ -12350,6 +12521,8 @@ export const MirrorApiService: {
   /** Both go to any broker. The first is answered without the controller. */
   readonly describeMirror: UnaryMethod<DescribeMirrorRequest, AlterMirrorResponse>;
   readonly alterMirror: UnaryMethod<AlterMirrorRequest, AlterMirrorResponse>;
+  /** Goes to any broker. Below level 19 of metadata.version, the error is UNSUPPORTED_VERSION. */
+  readonly alterMirrorPoint: UnaryMethod<AlterMirrorPointRequest, AlterMirrorPointResponse>;
   /** Answered when all records of the leader are replicated. */
   readonly describeMirrored: UnaryMethod<MirroredPartition, MirroredResult>;
   /**
@@ -12365,6 +12538,7 @@ export const MirrorApiService: {
   describeTakeovers: { kind: 'unary', path: '/moldau.api.v1.MirrorApi/DescribeTakeovers', request: DescribeTakeoversRequest, response: DescribeTakeoversResponse },
   describeMirror: { kind: 'unary', path: '/moldau.api.v1.MirrorApi/DescribeMirror', request: DescribeMirrorRequest, response: AlterMirrorResponse },
   alterMirror: { kind: 'unary', path: '/moldau.api.v1.MirrorApi/AlterMirror', request: AlterMirrorRequest, response: AlterMirrorResponse },
+  alterMirrorPoint: { kind: 'unary', path: '/moldau.api.v1.MirrorApi/AlterMirrorPoint', request: AlterMirrorPointRequest, response: AlterMirrorPointResponse },
   describeMirrored: { kind: 'unary', path: '/moldau.api.v1.MirrorApi/DescribeMirrored', request: MirroredPartition, response: MirroredResult },
   truncateMirrored: { kind: 'unary', path: '/moldau.api.v1.MirrorApi/TruncateMirrored', request: TruncateMirroredRequest, response: MirroredResult },
   appendMirrored: { kind: 'unary', path: '/moldau.api.v1.MirrorApi/AppendMirrored', request: AppendMirroredRequest, response: MirroredResult },

@@ -3,7 +3,7 @@ import type { StreamMethod, UnaryMethod } from '@moldau/base';
 import { lengthDelimitedEnd, readMapEntry, type MessageCodec, messageCodec, readNested, writeNested } from '../codec.ts';
 import { int64Read, int64Write } from '../int64.ts';
 import { type EnumCodec, enumCodec } from '../enum-codec.ts';
-import { Acl, BrokerList, DeclaredListRecord, DelegationTokenRecord, FeatureLevelRecord, FeatureRange, Membership, MetadataRecord, MirrorFence, MirrorItemEpoch, MirrorMove, MirrorRecord, MirrorScope, QueueRecord, QueueRules, QueueStart, QuotaEntityPart, RegisterBrokerRecord, RemoveScramCredentialRecord, ScramCredentialRecord, aclOperationCodec, aclPatternTypeCodec, aclPermissionCodec, aclResourceTypeCodec, configResourceTypeCodec, mirrorPhaseCodec, scramMechanismCodec, type AclOperation, type AclPatternType, type AclPermission, type AclResourceType, type ConfigResourceType, type MirrorPhase, type ScramMechanism } from './metadata-v1.ts';
+import { Acl, BrokerList, DeclaredListRecord, DelegationTokenRecord, FeatureLevelRecord, FeatureRange, Membership, MetadataRecord, MirrorFence, MirrorItemEpoch, MirrorMove, MirrorRecord, MirrorScope, PointMark, PointPosition, QueueRecord, QueueRules, QueueStart, QuotaEntityPart, RegisterBrokerRecord, RemoveScramCredentialRecord, ScramCredentialRecord, aclOperationCodec, aclPatternTypeCodec, aclPermissionCodec, aclResourceTypeCodec, configResourceTypeCodec, mirrorPhaseCodec, scramMechanismCodec, type AclOperation, type AclPatternType, type AclPermission, type AclResourceType, type ConfigResourceType, type MirrorPhase, type ScramMechanism } from './metadata-v1.ts';
 
 const NO_BYTES = new Uint8Array(0);
 
@@ -4637,6 +4637,158 @@ export const AlterMirrorResponse: MessageCodec<AlterMirrorResponse> = messageCod
   },
 });
 
+/** Changes the consistent point of a mirror in its target. Without a change it only reads the point. */
+export interface AlterMirrorPointRequest {
+  readonly name: string;
+  readonly peerClusterId: string;
+  /** Marks for partitions that get their first transaction. Those that have a mark keep it. */
+  readonly firstMarks: readonly PointMark[];
+  readonly next?: NextPoint | undefined;
+}
+export const AlterMirrorPointRequest: MessageCodec<AlterMirrorPointRequest> = messageCodec<AlterMirrorPointRequest>({
+  empty: () => ({ name: '', peerClusterId: '', firstMarks: [], next: undefined }),
+  write(w, m) {
+    if (m.name !== '') w.uint32(10).string(m.name);
+    if (m.peerClusterId !== '') w.uint32(18).string(m.peerClusterId);
+    for (const item of m.firstMarks) writeNested(w, 26, PointMark, item);
+    if (m.next !== undefined) writeNested(w, 34, NextPoint, m.next);
+  },
+  read(r, end) {
+    let name: string = '';
+    let peerClusterId: string = '';
+    const firstMarks: PointMark[] = [];
+    let next: NextPoint | undefined = undefined;
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          name = r.string();
+          break;
+        case 18:
+          peerClusterId = r.string();
+          break;
+        case 26:
+          firstMarks.push(readNested(r, PointMark));
+          break;
+        case 34:
+          next = readNested(r, NextPoint);
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { name, peerClusterId, firstMarks, next };
+  },
+});
+
+/** It has no effect unless `number` follows that of the stored point, nor while a forced failover opens copies. */
+export interface NextPoint {
+  readonly number: number;
+  readonly timeMs: number;
+  /** Other partitions keep their marks, unless their topic is released. */
+  readonly marks: readonly PointMark[];
+  readonly releasedTopicIds: readonly string[];
+  /** They replace all stored ones. */
+  readonly positions: readonly PointPosition[];
+}
+export const NextPoint: MessageCodec<NextPoint> = messageCodec<NextPoint>({
+  empty: () => ({ number: 0, timeMs: 0, marks: [], releasedTopicIds: [], positions: [] }),
+  write(w, m) {
+    if (m.number !== 0) int64Write(w.uint32(8), m.number);
+    if (m.timeMs !== 0) int64Write(w.uint32(16), m.timeMs);
+    for (const item of m.marks) writeNested(w, 26, PointMark, item);
+    for (const item of m.releasedTopicIds) w.uint32(34).string(item);
+    for (const item of m.positions) writeNested(w, 42, PointPosition, item);
+  },
+  read(r, end) {
+    let number: number = 0;
+    let timeMs: number = 0;
+    const marks: PointMark[] = [];
+    const releasedTopicIds: string[] = [];
+    const positions: PointPosition[] = [];
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 8:
+          number = int64Read(r);
+          break;
+        case 16:
+          timeMs = int64Read(r);
+          break;
+        case 26:
+          marks.push(readNested(r, PointMark));
+          break;
+        case 34:
+          releasedTopicIds.push(r.string());
+          break;
+        case 42:
+          positions.push(readNested(r, PointPosition));
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { number, timeMs, marks, releasedTopicIds, positions };
+  },
+});
+
+export interface AlterMirrorPointResponse {
+  readonly metadataOffset: number;
+  /** Whether the request's `next` is the stored point because of this request. */
+  readonly isStored: boolean;
+  /** Both are 0 before the first point. The time is in Unix ms, by the clock of a copier. */
+  readonly number: number;
+  readonly timeMs: number;
+  /** Only for a request without a change. */
+  readonly marks: readonly PointMark[];
+  readonly positions: readonly PointPosition[];
+}
+export const AlterMirrorPointResponse: MessageCodec<AlterMirrorPointResponse> = messageCodec<AlterMirrorPointResponse>({
+  empty: () => ({ metadataOffset: 0, isStored: false, number: 0, timeMs: 0, marks: [], positions: [] }),
+  write(w, m) {
+    if (m.metadataOffset !== 0) int64Write(w.uint32(8), m.metadataOffset);
+    if (m.isStored !== false) w.uint32(16).bool(m.isStored);
+    if (m.number !== 0) int64Write(w.uint32(24), m.number);
+    if (m.timeMs !== 0) int64Write(w.uint32(32), m.timeMs);
+    for (const item of m.marks) writeNested(w, 42, PointMark, item);
+    for (const item of m.positions) writeNested(w, 50, PointPosition, item);
+  },
+  read(r, end) {
+    let metadataOffset: number = 0;
+    let isStored: boolean = false;
+    let number: number = 0;
+    let timeMs: number = 0;
+    const marks: PointMark[] = [];
+    const positions: PointPosition[] = [];
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 8:
+          metadataOffset = int64Read(r);
+          break;
+        case 16:
+          isStored = r.bool();
+          break;
+        case 24:
+          number = int64Read(r);
+          break;
+        case 32:
+          timeMs = int64Read(r);
+          break;
+        case 42:
+          marks.push(readNested(r, PointMark));
+          break;
+        case 50:
+          positions.push(readNested(r, PointPosition));
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { metadataOffset, isStored, number, timeMs, marks, positions };
+  },
+});
+
 /** Makes a request fail if the mirror has had a transition since this turn. */
 export interface MirrorGuard {
   readonly name: string;
@@ -6112,6 +6264,8 @@ export const ControllerService: {
   /** From level 19 of metadata.version. */
   readonly declareLists: UnaryMethod<DeclareListsRequest, DeclareListsResponse>;
   readonly alterMirror: UnaryMethod<AlterMirrorRequest, AlterMirrorResponse>;
+  /** From level 19 of metadata.version. */
+  readonly alterMirrorPoint: UnaryMethod<AlterMirrorPointRequest, AlterMirrorPointResponse>;
   readonly describeFeatures: UnaryMethod<DescribeFeaturesRequest, DescribeFeaturesResponse>;
   readonly updateFeatures: UnaryMethod<UpdateFeaturesRequest, UpdateFeaturesResponse>;
   readonly unregisterBroker: UnaryMethod<UnregisterBrokerRequest, UnregisterBrokerResponse>;
@@ -6173,6 +6327,7 @@ export const ControllerService: {
   alterTeams: { kind: 'unary', path: '/moldau.controller.v1.Controller/AlterTeams', request: AlterTeamsRequest, response: AlterTeamsResponse },
   declareLists: { kind: 'unary', path: '/moldau.controller.v1.Controller/DeclareLists', request: DeclareListsRequest, response: DeclareListsResponse },
   alterMirror: { kind: 'unary', path: '/moldau.controller.v1.Controller/AlterMirror', request: AlterMirrorRequest, response: AlterMirrorResponse },
+  alterMirrorPoint: { kind: 'unary', path: '/moldau.controller.v1.Controller/AlterMirrorPoint', request: AlterMirrorPointRequest, response: AlterMirrorPointResponse },
   describeFeatures: { kind: 'unary', path: '/moldau.controller.v1.Controller/DescribeFeatures', request: DescribeFeaturesRequest, response: DescribeFeaturesResponse },
   updateFeatures: { kind: 'unary', path: '/moldau.controller.v1.Controller/UpdateFeatures', request: UpdateFeaturesRequest, response: UpdateFeaturesResponse },
   unregisterBroker: { kind: 'unary', path: '/moldau.controller.v1.Controller/UnregisterBroker', request: UnregisterBrokerRequest, response: UnregisterBrokerResponse },

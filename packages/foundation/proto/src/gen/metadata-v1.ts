@@ -1997,6 +1997,105 @@ export const MirrorRecord: MessageCodec<MirrorRecord> = messageCodec<MirrorRecor
   },
 });
 
+/** Where a partition with transactions stands in a consistent point of a mirror. */
+export interface PointMark {
+  readonly topicId: string;
+  readonly partition: number;
+  /** The source's log start offset, last stable offset and high watermark. */
+  readonly startOffset: number;
+  readonly stableOffset: number;
+  readonly endOffset: number;
+}
+export const PointMark: MessageCodec<PointMark> = messageCodec<PointMark>({
+  empty: () => ({ topicId: '', partition: 0, startOffset: 0, stableOffset: 0, endOffset: 0 }),
+  write(w, m) {
+    if (m.topicId !== '') w.uint32(10).string(m.topicId);
+    if (m.partition !== 0) w.uint32(16).int32(m.partition);
+    if (m.startOffset !== 0) int64Write(w.uint32(24), m.startOffset);
+    if (m.stableOffset !== 0) int64Write(w.uint32(32), m.stableOffset);
+    if (m.endOffset !== 0) int64Write(w.uint32(40), m.endOffset);
+  },
+  read(r, end) {
+    let topicId: string = '';
+    let partition: number = 0;
+    let startOffset: number = 0;
+    let stableOffset: number = 0;
+    let endOffset: number = 0;
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          topicId = r.string();
+          break;
+        case 16:
+          partition = r.int32();
+          break;
+        case 24:
+          startOffset = int64Read(r);
+          break;
+        case 32:
+          stableOffset = int64Read(r);
+          break;
+        case 40:
+          endOffset = int64Read(r);
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { topicId, partition, startOffset, stableOffset, endOffset };
+  },
+});
+
+/** The committed offset of a group that commits in transactions. */
+export interface PointPosition {
+  readonly groupId: string;
+  readonly topicId: string;
+  readonly partition: number;
+  readonly offset: number;
+  readonly metadata: string;
+}
+export const PointPosition: MessageCodec<PointPosition> = messageCodec<PointPosition>({
+  empty: () => ({ groupId: '', topicId: '', partition: 0, offset: 0, metadata: '' }),
+  write(w, m) {
+    if (m.groupId !== '') w.uint32(10).string(m.groupId);
+    if (m.topicId !== '') w.uint32(18).string(m.topicId);
+    if (m.partition !== 0) w.uint32(24).int32(m.partition);
+    if (m.offset !== 0) int64Write(w.uint32(32), m.offset);
+    if (m.metadata !== '') w.uint32(42).string(m.metadata);
+  },
+  read(r, end) {
+    let groupId: string = '';
+    let topicId: string = '';
+    let partition: number = 0;
+    let offset: number = 0;
+    let metadata: string = '';
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          groupId = r.string();
+          break;
+        case 18:
+          topicId = r.string();
+          break;
+        case 24:
+          partition = r.int32();
+          break;
+        case 32:
+          offset = int64Read(r);
+          break;
+        case 42:
+          metadata = r.string();
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { groupId, topicId, partition, offset, metadata };
+  },
+});
+
 /** The part that decides about a failover. */
 export interface MirrorTarget {
   readonly phase: MirrorPhase;

@@ -232,9 +232,11 @@ export interface FailoverPoint {
   readonly sourceTopicId: string;
   /** By partition. */
   readonly endOffsets: readonly number[];
+  /** From level 19. Unix ms of the consistent point at which a forced failover has cut the topic; 0 if it has not. */
+  readonly cutMs: number;
 }
 export const FailoverPoint: MessageCodec<FailoverPoint> = messageCodec<FailoverPoint>({
-  empty: () => ({ topic: '', topicId: '', sourceTopicId: '', endOffsets: [] }),
+  empty: () => ({ topic: '', topicId: '', sourceTopicId: '', endOffsets: [], cutMs: 0 }),
   write(w, m) {
     if (m.topic !== '') w.uint32(10).string(m.topic);
     if (m.topicId !== '') w.uint32(18).string(m.topicId);
@@ -244,12 +246,14 @@ export const FailoverPoint: MessageCodec<FailoverPoint> = messageCodec<FailoverP
       for (const item of m.endOffsets) int64Write(w, item);
       w.ldelim();
     }
+    if (m.cutMs !== 0) int64Write(w.uint32(40), m.cutMs);
   },
   read(r, end) {
     let topic: string = '';
     let topicId: string = '';
     let sourceTopicId: string = '';
     const endOffsets: number[] = [];
+    let cutMs: number = 0;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -268,11 +272,14 @@ export const FailoverPoint: MessageCodec<FailoverPoint> = messageCodec<FailoverP
         case 34:
           for (const until = lengthDelimitedEnd(r); r.pos < until; ) endOffsets.push(int64Read(r));
           break;
+        case 40:
+          cutMs = int64Read(r);
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { topic, topicId, sourceTopicId, endOffsets };
+    return { topic, topicId, sourceTopicId, endOffsets, cutMs };
   },
 });
 
@@ -289,9 +296,11 @@ export interface MirrorProgress {
   readonly uncopied: readonly UncopiedPartition[];
   /** From level 18. Names and patterns under which the source may have further topics. */
   readonly unlistedTopics: readonly string[];
+  /** From level 19. Unix ms at which the source was at the consistent point; 0 without one. */
+  readonly pointMs: number;
 }
 export const MirrorProgress: MessageCodec<MirrorProgress> = messageCodec<MirrorProgress>({
-  empty: () => ({ reportedMs: 0, topics: [], problems: [], differences: [], lateWrites: [], uncopied: [], unlistedTopics: [] }),
+  empty: () => ({ reportedMs: 0, topics: [], problems: [], differences: [], lateWrites: [], uncopied: [], unlistedTopics: [], pointMs: 0 }),
   write(w, m) {
     if (m.reportedMs !== 0) int64Write(w.uint32(8), m.reportedMs);
     for (const item of m.topics) writeNested(w, 18, TopicProgress, item);
@@ -300,6 +309,7 @@ export const MirrorProgress: MessageCodec<MirrorProgress> = messageCodec<MirrorP
     for (const item of m.lateWrites) writeNested(w, 42, MirrorProblem, item);
     for (const item of m.uncopied) writeNested(w, 162, UncopiedPartition, item);
     for (const item of m.unlistedTopics) w.uint32(170).string(item);
+    if (m.pointMs !== 0) int64Write(w.uint32(176), m.pointMs);
   },
   read(r, end) {
     let reportedMs: number = 0;
@@ -309,6 +319,7 @@ export const MirrorProgress: MessageCodec<MirrorProgress> = messageCodec<MirrorP
     const lateWrites: MirrorProblem[] = [];
     const uncopied: UncopiedPartition[] = [];
     const unlistedTopics: string[] = [];
+    let pointMs: number = 0;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -333,11 +344,14 @@ export const MirrorProgress: MessageCodec<MirrorProgress> = messageCodec<MirrorP
         case 170:
           unlistedTopics.push(r.string());
           break;
+        case 176:
+          pointMs = int64Read(r);
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { reportedMs, topics, problems, differences, lateWrites, uncopied, unlistedTopics };
+    return { reportedMs, topics, problems, differences, lateWrites, uncopied, unlistedTopics, pointMs };
   },
 });
 
