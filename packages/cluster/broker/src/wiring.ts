@@ -330,6 +330,7 @@ function wirePartitionContext(
     },
     zoneOf: (id) => zonesIn(observer.image)(id),
     domainOf: (id) => domainsIn(observer.image)(id),
+    mirrorPoints: () => observer.image.mirrorPoints,
     demotionOf: (id) => {
       const scope = demotionScope(observer.image, id);
       // Without the removal of slow followers, nothing else would take the replicas on a sick disk out of their ISRs.

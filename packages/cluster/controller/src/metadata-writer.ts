@@ -33,6 +33,7 @@ import {
 import type { MetadataRecord } from '@moldau/proto';
 import type { Entry } from '@moldau/raft';
 import type { Decision } from './managers/decision.ts';
+import { pointRemovals } from './managers/mirror-points.ts';
 import { countPartitions } from './managers/replication.ts';
 import type { CommittedLog } from './metadata-feed/committed-log.ts';
 import type { ElectionCause, LeadershipChange, QuorumListener, QuorumNode } from './quorum-node.ts';
@@ -180,9 +181,14 @@ export class MetadataWriter implements QuorumListener {
     const id = `${this.#quorum.directoryId}@${Math.floor(timestampMs)}`;
     const records = [...decided, ...markRecords(leading.projected, { epoch: leading.term, offset, id })];
     const batch = { version: METADATA_BATCH_VERSION, records, timestampMs };
+    const apply = () => applyBatch(leading.projected, batch, { offset, epoch: leading.term });
     // Apply the batch before proposing it: a batch that cannot be applied here would stop every node that reads it from
     // the log.
-    const { image, delta } = applyBatch(leading.projected, batch, { offset, epoch: leading.term });
+    const applied = apply();
+    // Many decisions can end a copy, and none may leave its mark behind.
+    const removals = pointRemovals({ before: leading.projected, after: applied.image }, applied.delta);
+    records.push(...removals);
+    const { image, delta } = removals.length === 0 ? applied : apply();
     const { index, committed } = this.#quorum.propose(encodeBatch(records, timestampMs));
     assert(index === offset, 'a batch is proposed at the offset for which it was applied', { index, offset });
     const { promise, resolve, reject } = Promise.withResolvers<void>();

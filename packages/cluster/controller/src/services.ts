@@ -23,6 +23,7 @@ import { createDelegationToken, setDelegationTokenExpiry } from './managers/dele
 import { withFailovers } from './managers/failovers.ts';
 import { describeFeatures, updateFeatures } from './managers/features.ts';
 import { withinBudget } from './managers/metadata-budget.ts';
+import { alterMirrorPoint } from './managers/mirror-points.ts';
 import { alterMirror } from './managers/mirrors.ts';
 import { withinPartitionMemory } from './managers/partition-memory.ts';
 import { allocateProducerIds } from './managers/producer-ids.ts';
@@ -116,6 +117,7 @@ export function controllerHandlers(
       guarded((image, request) => importUsers(image, request, ports.crypto)),
     ),
     decided(service.alterMirror, (image, request) => alterMirror(image, request, ports.clock.wallMs())),
+    decided(service.alterMirrorPoint, alterMirrorPoint),
     budgeted(service.alterTeams, guarded(alterTeams)),
     budgeted(service.declareLists, declareLists),
     decided(service.prepareRepair, prepareRepair, ({ brokerId }) =>

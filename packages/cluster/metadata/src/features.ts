@@ -59,6 +59,11 @@ export function allowsOriginOrder(features: ReadonlyMap<string, number>): boolea
   return (features.get(METADATA_VERSION) ?? 0) >= RELEASE_0_4_LEVEL;
 }
 
+/** Whether the metadata may have the consistent points of mirrors. */
+export function allowsMirrorPoints(features: ReadonlyMap<string, number>): boolean {
+  return (features.get(METADATA_VERSION) ?? 0) >= RELEASE_0_4_LEVEL;
+}
+
 export function supportsFeature(ranges: readonly FeatureRange[], name: string, level: number): boolean {
   return ranges.some((range) => range.name === name && range.minLevel <= level && level <= range.maxLevel);
 }

@@ -53,6 +53,18 @@ export type { BatchPosition } from './image/image-builder.ts';
 export { lastRecoveryEpoch, RESTORE_EPOCH_GAP } from './image/last-recovery.ts';
 export { MetadataError } from './image/metadata-error.ts';
 export { MetadataStore } from './image/metadata-store.ts';
+export {
+  isSameMark,
+  isSamePosition,
+  type MirrorPoint,
+  type MirrorPoints,
+  markedStableOffset,
+  markKey,
+  NO_POINT,
+  pointAfter,
+  pointRecord,
+  positionKey,
+} from './image/mirror-points.ts';
 export * from './image/partition-state.ts';
 export * from './image/scram-credentials.ts';
 export {

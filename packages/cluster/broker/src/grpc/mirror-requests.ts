@@ -2,7 +2,7 @@ import { errorNumber, RequestError, type RpcHandler, type UnaryMethod, unaryHand
 import { MirrorApiService, type MirroredPartition, MirroredResult } from '@moldau/proto';
 import type { Access } from '../access/authorization/access.ts';
 import { leaderInstead } from '../requests/leadership.ts';
-import { alterMirror, describeMirror } from '../requests/mirrors/mirror-records.ts';
+import { alterMirror, alterMirrorPoint, describeMirror } from '../requests/mirrors/mirror-records.ts';
 import { appendMirrored, describeMirrored, promoteMirrored } from '../requests/mirrors/mirrored-partitions.ts';
 import { describeTakeovers } from '../requests/mirrors/takeovers.ts';
 import { truncateMirrored } from '../requests/mirrors/truncate-mirrored.ts';
@@ -37,6 +37,9 @@ export function mirrorHandlers(services: Services): RpcHandler[] {
     ),
     unaryHandler(MirrorApiService.alterMirror, (request, call) =>
       alterMirror(services, authorizer.admit(call), request),
+    ),
+    unaryHandler(MirrorApiService.alterMirrorPoint, (request, call) =>
+      alterMirrorPoint(services, authorizer.admit(call), request),
     ),
     handler(MirrorApiService.describeMirrored, describeMirrored),
     handler(MirrorApiService.truncateMirrored, (_, access, request) => truncateMirrored(services, access, request)),

@@ -8,7 +8,7 @@ import {
   type TopicId,
 } from '@moldau/base';
 import type { fetch, RequestOf } from '@moldau/kafka-protocol';
-import type { ClusterImage } from '@moldau/metadata';
+import { type ClusterImage, isSameCluster } from '@moldau/metadata';
 import type { Partition, PartitionReader } from '../partitions/partition.ts';
 
 // Fetch sessions (KIP-227): a consumer of many partitions sends only what changes, and the response contains only what
@@ -146,7 +146,10 @@ export class FetchSession {
     this.#conditions = now;
     this.waiting = undefined;
     const isSame =
-      last?.image === now.image && last.isCommittedOnly === now.isCommittedOnly && last.rackId === now.rackId;
+      last !== undefined &&
+      isSameCluster(last.image, now.image) &&
+      last.isCommittedOnly === now.isCommittedOnly &&
+      last.rackId === now.rackId;
     if (!isSame || !now.isConfirmed) for (const key of this.#asleep.keys()) this.wake(key);
     for (const sleeper of this.#asleepAtFollower) sleeper.checkFollower();
     return [...this.#awake.values()];

@@ -1,5 +1,5 @@
 import type { Clock, NodeId, Offset, PartitionId } from '@moldau/base';
-import type { DemotionScope, DomainOf, ZoneOf } from '@moldau/metadata';
+import type { DemotionScope, DomainOf, MirrorPoints, ZoneOf } from '@moldau/metadata';
 import type { Turn } from '../turn.ts';
 import type { BrokerCounters } from './counters.ts';
 import type { DoubtedPositions } from './doubted-positions.ts';
@@ -26,6 +26,8 @@ export interface PartitionContext {
   readonly zoneOf: ZoneOf;
   /** Failure domain of a broker in the applied metadata. */
   readonly domainOf: DomainOf;
+  /** The points in the applied metadata. */
+  readonly mirrorPoints: () => MirrorPoints;
   readonly demotionOf: (brokerId: NodeId) => DemotionScope;
   /** Whether a heartbeat has told this broker that it is demoted, and its metadata does not show the new leaders yet. */
   readonly missesDemotion: () => boolean;

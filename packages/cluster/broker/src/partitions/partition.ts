@@ -15,6 +15,8 @@ import {
   hasReplica,
   type InSyncMinimum,
   isReplicaOffline,
+  type MirrorPoints,
+  markedStableOffset,
   meetsMinimum,
   type PartitionState,
   type TopicConfig,
@@ -60,7 +62,7 @@ export interface DeletionWait extends WaitingAck {
  * The subscription of a follower or a consumer. It is called at the end of a turn that may have brought more to send.
  */
 export interface PartitionReader extends TombstoneReader {
-  /** The log end offset, the log start offset or the high watermark has moved. */
+  /** The log end offset, the log start offset, the high watermark or the mark of a copy has moved. */
   moved(): void;
   /** The leader epoch in which this replica led or followed has ended. */
   leadershipEnded(): void;
@@ -123,6 +125,8 @@ export class Partition implements TurnTask {
   #broadcastStart: Offset = 0;
   #broadcastRound = 0;
   #tombstoneHold: TombstoneHold | undefined;
+  /** The result of {@link markedOffset} for these points. */
+  #marked: { readonly points: MirrorPoints; readonly offset: Offset } | undefined;
   #changing = false;
   /** Consumers wait because another broker may have become leader. */
   #consumersWait = false;
@@ -220,7 +224,20 @@ export class Partition implements TurnTask {
 
   /** End of the records that consumers with `read_committed` may read. */
   get lastStableOffset(): Offset {
-    return Math.min(this.highWatermark, this.log.lastStableOffset);
+    const end = Math.min(this.highWatermark, this.log.lastStableOffset);
+    const { markedOffset } = this;
+    return end <= markedOffset ? end : Math.min(end, Math.max(markedOffset, this.history.startOffset ?? 0));
+  }
+
+  /**
+   * The stable offset of a copy at the consistent point of its mirror; Infinity without a mark. A forced failover may remove
+   * or abort the records from there on.
+   */
+  get markedOffset(): Offset {
+    const points = this.#context.mirrorPoints();
+    if (points.size === 0) return Infinity;
+    if (this.#marked?.points !== points) this.#marked = { points, offset: markedStableOffset(points, this) };
+    return this.#marked.offset;
   }
 
   /** The committed ISR. */
@@ -538,6 +555,11 @@ export class Partition implements TurnTask {
     if (isNews) log.setHighWatermark(applied);
     if (logStart > log.startOffset && logStart <= log.highWatermark) log.advanceStartOffset(logStart);
     if (isNews) tellMoved(this.#consumers);
+  }
+
+  /** Called when the mark of the partition was set or removed. */
+  markChanged(): void {
+    tellMoved(this.#consumers);
   }
 
   /** Called when the flushed end of the log has moved. */

@@ -249,6 +249,8 @@ export class ReplicaManager {
       if (topicByName(image, topic.name) === undefined) this.#counters.delete(topic.name);
     }
     for (const { after } of delta.partitions) this.#want(after);
+    for (const { marks } of delta.mirrorPoints)
+      for (const { topicId, partition } of marks) this.get(topicId, partition)?.markChanged();
     const resources = delta.configs.filter((each) => !isHistoryNote(each));
     // A change of the default affects all topics without a value of their own. One pass serves all such changes.
     const named = resources.filter(({ type }) => type === 'topic').map(({ name }) => name);

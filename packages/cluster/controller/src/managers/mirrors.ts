@@ -55,10 +55,15 @@ export function alterMirror(
   };
 }
 
-function storedRecord(image: ClusterImage, { name, peerClusterId, change }: AlterMirrorRequest): MirrorRecord {
-  const { mirrors } = image;
+/** @throws RequestError */
+export function checkMirrorName({ name, peerClusterId }: Pick<MirrorRecord, 'name' | 'peerClusterId'>): void {
   if (!NAME.test(name) || peerClusterId.length > CLUSTER_ID_LENGTH_MAX)
     throw new RequestError('INVALID_REQUEST', 'The name of the mirror or the id of its peer is not valid.');
+}
+
+function storedRecord(image: ClusterImage, { name, peerClusterId, change }: AlterMirrorRequest): MirrorRecord {
+  const { mirrors } = image;
+  checkMirrorName({ name, peerClusterId });
   if (change?.kind !== 'opening') return mirrors.get(mirrorKey({ name, peerClusterId })) ?? { name, peerClusterId };
   const named = [...mirrors.values()].filter(
     (each) => each.name === name && ['', each.peerClusterId].includes(peerClusterId),

@@ -1,6 +1,7 @@
 import type { NodeId } from '@moldau/base';
 import type { Acl } from '@moldau/proto';
 import type { BrokerState, ConfigResource, TopicImage } from './cluster-image.ts';
+import type { PointDelta } from './mirror-points.ts';
 import type { PartitionState } from './partition-state.ts';
 
 /** `before` is undefined for a new broker, `after` for an unregistered one. */
@@ -41,6 +42,7 @@ export interface ClusterDelta {
   readonly configs: readonly ConfigResource[];
   /** Keys of mirrors whose record changed. */
   readonly mirrors: readonly string[];
+  readonly mirrorPoints: readonly PointDelta[];
   /** ACLs that were added or removed. */
   readonly acls: readonly Acl[];
   /** Names of users whose teams changed. */

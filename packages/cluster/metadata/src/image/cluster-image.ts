@@ -23,6 +23,7 @@ import { ShardedMap } from '../sharded-map.ts';
 import type { ClientQuotas } from './client-quotas.ts';
 import { type ConfigResource, ConfigSet } from './config-set.ts';
 import type { DelegationToken } from './delegation-tokens.ts';
+import type { MirrorPoints } from './mirror-points.ts';
 import type { PartitionState } from './partition-state.ts';
 import type { ScramCredential } from './scram-credentials.ts';
 
@@ -83,6 +84,7 @@ export interface ClusterImage {
   readonly configs: ConfigSet;
   /** By {@link mirrorKey}. */
   readonly mirrors: ReadonlyMap<string, MirrorRecord>;
+  readonly mirrorPoints: MirrorPoints;
   /** The stored declarations of each topic's queues, also of deleted ones. The one that changed last is last. */
   readonly queues: ReadonlyMap<TopicId, readonly QueueRecord[]>;
   readonly acls: AclSet;
@@ -115,6 +117,7 @@ export const EMPTY_IMAGE: ClusterImage = {
   topicIds: ShardedMap.empty<TopicId>(),
   configs: ConfigSet.EMPTY,
   mirrors: new Map(),
+  mirrorPoints: new Map(),
   queues: new Map(),
   acls: AclSet.EMPTY,
   teams: new Map(),
@@ -124,6 +127,18 @@ export const EMPTY_IMAGE: ClusterImage = {
   credentials: new Map(),
   nextProducerId: 0,
 };
+
+/**
+ * Whether two images have the same parts, apart from the points of mirrors. Those change twice a second, which must not
+ * repeat the work that follows other changes.
+ */
+export function isSameCluster(left: ClusterImage | undefined, right: ClusterImage): boolean {
+  return left === right || (left !== undefined && CLUSTER_PARTS.every((part) => left[part] === right[part]));
+}
+
+const CLUSTER_PARTS = (Object.keys(EMPTY_IMAGE) as (keyof ClusterImage)[]).filter(
+  (part) => part !== 'offset' && part !== 'mirrorPoints',
+);
 
 export function configResourceKey(resource: ConfigResource): string {
   return `${resource.type}/${resource.name}`;

@@ -9,6 +9,7 @@ import {
   topicByName,
 } from './cluster-image.ts';
 import { lastRecoveryEpoch } from './last-recovery.ts';
+import { diffPoints } from './mirror-points.ts';
 
 /**
  * Returns the differences between two images, for nodes that advance by a snapshot. Visits both images, but skips parts
@@ -44,6 +45,7 @@ export function diffImages(before: ClusterImage, after: ClusterImage): ClusterDe
     partitions,
     configs: diffConfigs(before, after),
     mirrors: diffMirrors(before, after),
+    mirrorPoints: diffPoints(before.mirrorPoints, after.mirrorPoints),
     acls: diffAcls(before, after),
     teamMembers: diffTeams(before, after),
     declaredLists: diffDeclaredLists(before, after),

@@ -23,6 +23,7 @@ import type {
   FeatureLevelRecord,
   Membership,
   MetadataRecord,
+  MirrorPointRecord,
   MirrorRecord,
   PartitionChangeRecord,
   PartitionRecord,
@@ -53,6 +54,7 @@ import {
 import type { ConfigSet } from './config-set.ts';
 import type { DelegationToken } from './delegation-tokens.ts';
 import { MetadataError } from './metadata-error.ts';
+import { type MirrorPoint, type PointDelta, pointAfter, pointDelta } from './mirror-points.ts';
 import type { PartitionState, ReplicaState } from './partition-state.ts';
 import { type ScramCredential, scramKey } from './scram-credentials.ts';
 
@@ -98,6 +100,8 @@ export class ImageBuilder {
 
   #mirrors: Map<string, MirrorRecord> | undefined;
   readonly #mirrorsChanged = new Set<string>();
+  #mirrorPoints: Map<string, MirrorPoint> | undefined;
+  readonly #mirrorPointsChanged: PointDelta[] = [];
   #queues: Map<TopicId, readonly QueueRecord[]> | undefined;
   #acls: AclSetEdit | undefined;
   readonly #aclsChanged: Acl[] = [];
@@ -173,6 +177,9 @@ export class ImageBuilder {
         return;
       case 'mirror':
         this.#mirror(record.value);
+        return;
+      case 'mirrorPoint':
+        this.#mirrorPoint(record.value);
         return;
       case 'queue':
         this.#queue(record.value);
@@ -250,6 +257,7 @@ export class ImageBuilder {
       topicIds: this.#topicIds.finish(),
       configs: this.#finishConfigs(),
       mirrors: this.#mirrors ?? this.#base.mirrors,
+      mirrorPoints: this.#mirrorPoints ?? this.#base.mirrorPoints,
       queues: this.#queues ?? this.#base.queues,
       acls: this.#acls?.finish() ?? this.#base.acls,
       teams: this.#teams ?? this.#base.teams,
@@ -272,6 +280,7 @@ export class ImageBuilder {
       partitions,
       configs: [...this.#configsChanged.values()].map(({ resource }) => resource),
       mirrors: [...this.#mirrorsChanged],
+      mirrorPoints: this.#mirrorPointsChanged,
       acls: this.#aclsChanged,
       teamMembers: [...this.#teamMembersChanged],
       declaredLists: [...this.#declaredListsChanged],
@@ -482,6 +491,16 @@ export class ImageBuilder {
     if (record.target === undefined && record.fence === undefined) this.#mirrors.delete(key);
     else this.#mirrors.set(key, record);
     this.#mirrorsChanged.add(key);
+  }
+
+  #mirrorPoint(record: MirrorPointRecord): void {
+    const key = mirrorKey(record);
+    this.#mirrorPoints ??= new Map(this.#base.mirrorPoints);
+    const before = this.#mirrorPoints.get(key);
+    const after = pointAfter(before, record);
+    if (after === undefined) this.#mirrorPoints.delete(key);
+    else this.#mirrorPoints.set(key, after);
+    this.#mirrorPointsChanged.push(pointDelta(key, before, record));
   }
 
   #queue(record: QueueRecord): void {

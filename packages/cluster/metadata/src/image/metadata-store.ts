@@ -13,6 +13,8 @@
  *     declared/LIST/PRINCIPAL  declaredList
  *     feature/NAME             featureLevel
  *     mirror/NAME/PEER         mirror
+ *     point/[MIRROR]           mirrorPoint with the number and the time
+ *     point/[MIRROR,KIND,KEY]  mirrorPoint with one mark or one position
  *     quota/ENTITY             the entity's clientQuota records
  *     scram/MECHANISM/USER     scramCredential
  *     stop/ID                  stopReservation
@@ -25,7 +27,7 @@
  */
 
 import { ByteReader, ByteWriter, crc32c, type KeyValueChange, type KeyValueStore, utf8Encode } from '@moldau/base';
-import type { Acl, MetadataRecord } from '@moldau/proto';
+import type { Acl, MetadataRecord, MirrorPointRecord } from '@moldau/proto';
 import { aclKey } from '../acls/acl.ts';
 import { declaredListRecord } from '../acls/declared-lists.ts';
 import { membershipRecord } from '../acls/teams.ts';
@@ -34,6 +36,7 @@ import type { ClusterDelta } from './cluster-delta.ts';
 import { type ClusterImage, configResourceKey, EMPTY_IMAGE, type TopicImage, topicByName } from './cluster-image.ts';
 import { tokenRecord } from './delegation-tokens.ts';
 import { type BatchPosition, ImageBuilder } from './image-builder.ts';
+import { diffPoints, markKey, type PointDelta, pointRecord, positionKey } from './mirror-points.ts';
 import type { PartitionState } from './partition-state.ts';
 import {
   brokerRecords,
@@ -110,6 +113,7 @@ export class MetadataStore {
     for (const nodeId of image.voterSeats.keys()) putVoterSeat(image, nodeId, changes);
     for (const configs of image.configs.values()) putConfigs(image, configResourceKey(configs), changes);
     for (const key of image.mirrors.keys()) putMirror(image, key, changes);
+    for (const all of diffPoints(EMPTY_IMAGE.mirrorPoints, image.mirrorPoints)) putPoint(image, all, changes);
     for (const acl of image.acls.values()) putAcl(image, acl, changes);
     for (const user of image.teams.keys()) putTeams(image, user, changes);
     for (const key of image.declaredLists.keys()) putDeclaredList(image, key, changes);
@@ -188,6 +192,7 @@ function deltaChanges(delta: ClusterDelta, image: ClusterImage, changes: Changes
   for (const nodeId of delta.voterSeats) putVoterSeat(image, nodeId, changes);
   for (const resource of delta.configs) putConfigs(image, configResourceKey(resource), changes);
   for (const key of delta.mirrors) putMirror(image, key, changes);
+  for (const changed of delta.mirrorPoints) putPoint(image, changed, changes);
   for (const acl of delta.acls) putAcl(image, acl, changes);
   for (const user of delta.teamMembers) putTeams(image, user, changes);
   for (const key of delta.declaredLists) putDeclaredList(image, key, changes);
@@ -242,6 +247,22 @@ function putConfigs(image: ClusterImage, key: string, changes: Changes): void {
 function putMirror(image: ClusterImage, key: string, changes: Changes): void {
   const value = image.mirrors.get(key);
   changes.set(`mirror/${key}`, value === undefined ? undefined : [{ record: { kind: 'mirror', value } }]);
+}
+
+function putPoint(image: ClusterImage, { key, marks, positions }: PointDelta, changes: Changes): void {
+  const point = image.mirrorPoints.get(key);
+  const put = (names: readonly string[], part: Partial<MirrorPointRecord> | undefined): void => {
+    changes.set(`point/${JSON.stringify([key, ...names])}`, point && part && [pointRecord(point, part)]);
+  };
+  put([], point && { number: point.number, timeMs: point.timeMs });
+  for (const name of marks.map(markKey)) {
+    const mark = point?.marks.get(name);
+    put(['mark', name], mark && { marks: [mark] });
+  }
+  for (const name of positions.map(positionKey)) {
+    const position = point?.positions.get(name);
+    put(['position', name], position && { positions: [position] });
+  }
 }
 
 function putAcl(image: ClusterImage, value: Acl, changes: Changes): void {

@@ -16,6 +16,7 @@ import { EMPTY_IMAGE } from './cluster-image.ts';
 import { tokenRecord } from './delegation-tokens.ts';
 import { type BatchPosition, ImageBuilder } from './image-builder.ts';
 import { MetadataError } from './metadata-error.ts';
+import { pointRecords } from './mirror-points.ts';
 import type { ScramCredential } from './scram-credentials.ts';
 
 /** Fits into one stream message with room to spare. A single larger record gets its own batch. */
@@ -117,6 +118,7 @@ export function* imageToRecords(image: ClusterImage): IterableIterator<MetadataR
   for (const configs of image.configs.values()) yield* configRecords(configs);
   for (const queues of image.queues.values()) yield* queues.map(queueRecord);
   for (const value of image.mirrors.values()) yield { record: { kind: 'mirror', value } };
+  for (const point of image.mirrorPoints.values()) yield* pointRecords(point);
   for (const list of image.declaredLists.values()) yield declaredListRecord(list);
   // A restore keeps this order, so the denials of a team never lack their members.
   yield* allMemberships(image.teams).map(membershipRecord);

@@ -109,6 +109,7 @@ export interface MetadataRecord {
     | { readonly kind: 'mirror'; readonly value: MirrorRecord }
     | { readonly kind: 'queue'; readonly value: QueueRecord }
     | { readonly kind: 'declaredList'; readonly value: DeclaredListRecord }
+    | { readonly kind: 'mirrorPoint'; readonly value: MirrorPointRecord }
     | undefined;
 }
 export const MetadataRecord: MessageCodec<MetadataRecord> = messageCodec<MetadataRecord>({
@@ -198,6 +199,9 @@ export const MetadataRecord: MessageCodec<MetadataRecord> = messageCodec<Metadat
         break;
       case 'declaredList':
         writeNested(w, 226, DeclaredListRecord, m.record.value);
+        break;
+      case 'mirrorPoint':
+        writeNested(w, 234, MirrorPointRecord, m.record.value);
         break;
     }
   },
@@ -289,6 +293,9 @@ export const MetadataRecord: MessageCodec<MetadataRecord> = messageCodec<Metadat
           break;
         case 226:
           record = { kind: 'declaredList', value: readNested(r, DeclaredListRecord) };
+          break;
+        case 234:
+          record = { kind: 'mirrorPoint', value: readNested(r, MirrorPointRecord) };
           break;
         default:
           r.skipType(tag & 7);
@@ -1994,6 +2001,82 @@ export const MirrorRecord: MessageCodec<MirrorRecord> = messageCodec<MirrorRecor
       }
     }
     return { name, peerClusterId, target, fence };
+  },
+});
+
+/** Changes the consistent point of a mirror into this cluster. What it does not name stays. */
+export interface MirrorPointRecord {
+  readonly name: string;
+  readonly peerClusterId: string;
+  /** Removes the point with all its marks and positions. The other fields are then unset. */
+  readonly isRemoved: boolean;
+  readonly number: number | undefined;
+  /** Unix ms, by the clock of a copier. */
+  readonly timeMs: number | undefined;
+  readonly marks: readonly PointMark[];
+  readonly positions: readonly PointPosition[];
+  /** Of these, only the group, the topic and the partition count. */
+  readonly removedMarks: readonly PointMark[];
+  readonly removedPositions: readonly PointPosition[];
+}
+export const MirrorPointRecord: MessageCodec<MirrorPointRecord> = messageCodec<MirrorPointRecord>({
+  empty: () => ({ name: '', peerClusterId: '', isRemoved: false, number: undefined, timeMs: undefined, marks: [], positions: [], removedMarks: [], removedPositions: [] }),
+  write(w, m) {
+    if (m.name !== '') w.uint32(10).string(m.name);
+    if (m.peerClusterId !== '') w.uint32(18).string(m.peerClusterId);
+    if (m.isRemoved !== false) w.uint32(24).bool(m.isRemoved);
+    if (m.number !== undefined) int64Write(w.uint32(32), m.number);
+    if (m.timeMs !== undefined) int64Write(w.uint32(40), m.timeMs);
+    for (const item of m.marks) writeNested(w, 50, PointMark, item);
+    for (const item of m.positions) writeNested(w, 58, PointPosition, item);
+    for (const item of m.removedMarks) writeNested(w, 66, PointMark, item);
+    for (const item of m.removedPositions) writeNested(w, 74, PointPosition, item);
+  },
+  read(r, end) {
+    let name: string = '';
+    let peerClusterId: string = '';
+    let isRemoved: boolean = false;
+    let number: number | undefined = undefined;
+    let timeMs: number | undefined = undefined;
+    const marks: PointMark[] = [];
+    const positions: PointPosition[] = [];
+    const removedMarks: PointMark[] = [];
+    const removedPositions: PointPosition[] = [];
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          name = r.string();
+          break;
+        case 18:
+          peerClusterId = r.string();
+          break;
+        case 24:
+          isRemoved = r.bool();
+          break;
+        case 32:
+          number = int64Read(r);
+          break;
+        case 40:
+          timeMs = int64Read(r);
+          break;
+        case 50:
+          marks.push(readNested(r, PointMark));
+          break;
+        case 58:
+          positions.push(readNested(r, PointPosition));
+          break;
+        case 66:
+          removedMarks.push(readNested(r, PointMark));
+          break;
+        case 74:
+          removedPositions.push(readNested(r, PointPosition));
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { name, peerClusterId, isRemoved, number, timeMs, marks, positions, removedMarks, removedPositions };
   },
 });
 

@@ -133,6 +133,7 @@ export const GRPC_PROBES: readonly Probe[] = [
       world.call(MirrorApiService.alterMirror, { name: 'dr', change: { kind: 'opening', value: { topics: [] } } }),
     { gets: 'RESOURCE_NOT_FOUND' },
   ],
+  ['AlterMirrorPoint', ({ world }) => world.call(MirrorApiService.alterMirrorPoint, { name: 'dr' })],
   ['DescribeMirrored', ({ world, topicId }) => world.call(MirrorApiService.describeMirrored, { topicId })],
   [
     'TruncateMirrored',

@@ -16,6 +16,7 @@ const OF_COMMANDS = `
 | - | ClaimPositions | Alter on Cluster; Read on Topic |
 | - | DescribeMirror | nothing |
 | - | AlterMirror | Alter on Cluster |
+| - | AlterMirrorPoint | Alter on Cluster |
 | - | DescribeMirrored | Read on Topic |
 | - | TruncateMirrored | Alter on Cluster; Delete on Topic |
 | - | AppendMirrored | Alter on Cluster; Write on Topic |

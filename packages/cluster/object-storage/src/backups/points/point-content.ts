@@ -7,6 +7,7 @@ import { TRANSACTIONS_TOPIC } from '@moldau/coordinators';
 import {
   applyBatch,
   type ClusterImage,
+  EMPTY_IMAGE,
   isGroupsTopic,
   isInternalTopic,
   isTopicConfigSet,
@@ -134,11 +135,9 @@ export function pointContent({ before, image, after }: Images, answers: PointAns
   }
   leftOut.sort((left, right) => Number(isChosen(left)) - Number(isChosen(right)));
   const batch = { version: METADATA_BATCH_VERSION, records, timestampMs: 0 };
-  return {
-    image: applyBatch(image, batch, { offset: image.offset + 1, epoch: image.epoch }).image,
-    manifests,
-    leftOut,
-  };
+  const kept = applyBatch(image, batch, { offset: image.offset + 1, epoch: image.epoch }).image;
+  // No restore takes the points of mirrors, and with them no two restore points would have the same content.
+  return { image: { ...kept, mirrorPoints: EMPTY_IMAGE.mirrorPoints }, manifests, leftOut };
 }
 
 /** Whether two restore points have the same content, so that they can share their stored parts. */

@@ -145,6 +145,8 @@ function settingsOf(old: ClusterImage, { image, hasAuthorizer }: Target, warn: W
             record.value.name,
           )
         );
+      case 'mirrorPoint':
+        return false;
       case 'featureLevel': {
         const { name, level } = record.value;
         if (level <= (image.features.get(name) ?? 0)) return false;
