@@ -61,6 +61,7 @@ import { ReplicationClient } from './partitions/replication/replication-client.t
 import { ReplicationQuotas } from './partitions/replication/replication-quotas.ts';
 import { ReplicationServer } from './partitions/replication/replication-server.ts';
 import { StrayReplicas } from './partitions/strays/stray-replicas.ts';
+import { CutDriver } from './requests/cuts/cut-driver.ts';
 import { Departures } from './requests/departures.ts';
 import { Durations } from './requests/durations.ts';
 import { ClientGroups } from './requests/groups/client-groups.ts';
@@ -598,6 +599,7 @@ function wireServices(
     observer,
     link,
     storageClient: parts.storageCoordination.coordinator.client,
+    cuts: new CutDriver({ requests, observer, link, random: ports.random, channels: coordinators.channels }),
     departures,
     producerIds,
     groups: (caller) => new ClientGroups(coordinators.groups, authorizer.admit(caller)),

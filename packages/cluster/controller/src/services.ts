@@ -146,6 +146,7 @@ export function controllerHandlers(
     decided(service.removeTail, removeTail, () => requested('a failback')),
     decided(service.resetStore, resetStore),
     decided(service.confirmKeeper, confirmKeeper),
+    decided(service.confirmMetadata, () => ({ records: [], respond: (metadataOffset) => ({ metadataOffset }) })),
     decided(service.openStore, (image, _request, context) => openStore(image, context)),
     decided(service.createFromHeads, createFromHeads),
     decided(service.beginRestore, beginRestore, () => requested('a restore')),

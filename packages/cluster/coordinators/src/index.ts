@@ -31,12 +31,13 @@ export type { ModernHeartbeat } from './groups/modern/modern-group.ts';
 export { fromAssignment, type ModernGroupType, toAssignment } from './groups/modern/modern-records.ts';
 export { OFFSETS_TOPIC } from './groups/offsets-topic.ts';
 export { decodeGroupRecord, encodeGroupRecord, type GroupRecord } from './groups/records.ts';
+export { transactionalOffsetsIn } from './groups/transactional-offsets.ts';
 export type { StorageMetadata } from './runtime/broker-access.ts';
 export { BrokerChannels, identifyHandler } from './runtime/broker-channels.ts';
 export type { Budget } from './runtime/budget.ts';
 export type { CoordinatorFault, KeyAndValue, RecordFormat, TransactionProducer } from './runtime/coordinator-log.ts';
 export { type CoordinatorOutage, outageProblem } from './runtime/coordinator-outage.ts';
-export { Hold } from './runtime/hold.ts';
+export { Hold, type Holder } from './runtime/hold.ts';
 export { InternalTopic, type InternalTopicDefinition, partitionForKey } from './runtime/internal-topic.ts';
 export { PatternError } from './runtime/name-pattern.ts';
 export { STRING_BYTES_MAX, unsigned } from './runtime/record-fields.ts';
@@ -80,6 +81,7 @@ export {
   encodeWaitingList,
   WAITING_MAX,
 } from './share/waiting-list.ts';
+export { DecidedCommits } from './transactions/decided-commits.ts';
 export { MarkerSender, type TransactionEnd } from './transactions/marker-sender.ts';
 export { PartitionJoiner } from './transactions/partition-joiner.ts';
 export {

@@ -84,6 +84,8 @@ export interface OpenManifest {
   readonly stableEnd: Offset;
   /** The bucket's copy is compacted below this offset. */
   readonly compactedEnd: Offset;
+  /** Below this offset, the bucket's copy may lack values in favour of later ones. A running compaction raises it first. */
+  readonly wholeFrom: Offset;
   /** One above the highest offset at which the bucket's copy lacks a tombstone or marker; 0 if none is known. */
   readonly purgeOffset: Offset;
   /** The same for tombstones and finished jobs. */

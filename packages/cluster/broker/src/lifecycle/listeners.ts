@@ -1,5 +1,5 @@
 import { type RpcHandler, type RpcListener, unaryHandler } from '@moldau/base';
-import { BrokerProducerService, PointBrokerService } from '@moldau/proto';
+import { BrokerProducerService, CutBrokerService, PointBrokerService } from '@moldau/proto';
 import { TrustedProxies } from '../access/authorization/trusted-proxies.ts';
 import { backupHandlers } from '../grpc/backup-requests.ts';
 import { brokerProduceHandler } from '../grpc/broker-produce.ts';
@@ -21,6 +21,7 @@ import { KafkaCounters } from '../kafka/kafka-counters.ts';
 import type { KafkaInterceptor } from '../kafka/kafka-handler.ts';
 import type { KafkaListeners } from '../kafka/kafka-listeners.ts';
 import { openKafkaListeners } from '../kafka/open-kafka-listeners.ts';
+import { CutSteps } from '../requests/cuts/cut-steps.ts';
 import type { Services } from '../requests/services.ts';
 import type { BrokerParts } from './broker-parts.ts';
 import type { DirectoryUpkeep } from './directory-upkeep.ts';
@@ -97,6 +98,7 @@ export class Listeners {
   #handlers(services: Services, upkeep: DirectoryUpkeep): RpcHandler[] {
     const { coordinators, counters, ports, replicas, server, share, timeline } = this.#parts;
     const { authorizer } = services;
+    const cutSteps = new CutSteps(services, coordinators);
     return [
       server.handler(),
       this.#parts.witness.handler(),
@@ -109,6 +111,7 @@ export class Listeners {
       ...producerHandlers(BrokerProducerService, services),
       transactionJoinHandler(coordinators.transactions),
       unaryHandler(PointBrokerService.stepPoint, (request) => this.#parts.tiering.stepPoint(request)),
+      unaryHandler(CutBrokerService.stepCut, (request) => cutSteps.step(request)),
       ...this.#parts.tiering.handlers(),
       ...lagHandlers(services, ports.timers),
       ...timeline.handlers(authorizer),

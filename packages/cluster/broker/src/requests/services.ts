@@ -8,6 +8,7 @@ import type { UserCopyRights } from '../access/authorization/user-copy-rights.ts
 import type { ClientQuotaManager } from '../access/quotas/client-quota-manager.ts';
 import type { ControllerLink } from '../controller-link/controller-link.ts';
 import type { MetadataObserver } from '../controller-link/metadata-observer.ts';
+import type { CutDriver } from './cuts/cut-driver.ts';
 import type { Departures } from './departures.ts';
 import type { Durations } from './durations.ts';
 import type { ClientGroups } from './groups/client-groups.ts';
@@ -33,6 +34,7 @@ export interface Services {
   readonly observer: MetadataObserver;
   readonly link: ControllerLink;
   readonly storageClient: StorageCoordinatorClient;
+  readonly cuts: CutDriver;
   readonly departures: Departures;
   readonly producerIds: ProducerIds;
   readonly groups: GroupsOf;

@@ -72,6 +72,15 @@ export class GroupOffsets {
   readonly #transactions = new Map<ProducerId, Set<Place>>();
   #size = 0;
   #bytes = 0;
+  #isTransactional = false;
+
+  /**
+   * Whether a transaction has written one of these offsets, whatever its outcome. Loading restores that for as long as
+   * compaction keeps such a record.
+   */
+  get isTransactional(): boolean {
+    return this.#isTransactional;
+  }
 
   /** Number of partitions with a replicated, an appended or a pending offset. */
   get size(): number {
@@ -176,6 +185,7 @@ export class GroupOffsets {
   ): void {
     const place = this.#place(topic, partition);
     const pending = this.#pending(place, producerId);
+    this.#isTransactional = true;
     pending.last = { entry, recordOffset };
     pending.appended = Math.max(0, pending.appended - 1);
     this.#changed(place);

@@ -258,6 +258,11 @@ export class CoordinatorLog<R> implements ReplicaListener {
     return this.#leader.highWatermark;
   }
 
+  /** Whether everything below the offset has taken effect. Markers do so a moment after their replication. */
+  hasApplied(end: Offset): boolean {
+    return this.#effectiveEnd !== undefined && this.#effectiveEnd >= end;
+  }
+
   /**
    * Appends the records. Returns undefined if they are in the log; `write` then gets the outcome. Otherwise nothing was
    * written.

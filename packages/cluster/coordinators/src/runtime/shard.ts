@@ -1,4 +1,4 @@
-import type { LeaderEpoch, PartitionId, ProducerId } from '@moldau/base';
+import type { LeaderEpoch, Offset, PartitionId, ProducerId } from '@moldau/base';
 import type { Replica } from './broker-access.ts';
 import {
   type CoordinatedPartition,
@@ -73,6 +73,11 @@ export abstract class Shard<R> {
 
   /** The number of groups, transactional ids or share states. */
   abstract get size(): number;
+
+  /** See {@link CoordinatorLog.hasApplied}. */
+  hasApplied(end: Offset): boolean {
+    return this.log.hasApplied(end);
+  }
 
   /** Starts to load the state from the log. */
   load(): void {

@@ -50,7 +50,7 @@ export class TransactionShard extends Shard<TransactionRecord> {
   readonly #timeouts = new Map<string, number>();
   /** Transactions that have all their markers, but whose completion the log has rejected. */
   readonly #incomplete = new Set<string>();
-  /** Transactions whose commit waits for a restore point. Neither a later request nor the timeout overtakes it. */
+  /** Transactions whose commit waits for a hold. Neither a later request nor the timeout overtakes it. */
   readonly #held = new Set<string>();
   /** For each decision whose markers were sent, the topics that still lack one. */
   readonly #unmarked = new WeakMap<Transaction, () => string[]>();
@@ -90,9 +90,9 @@ export class TransactionShard extends Shard<TransactionRecord> {
 
   /** Returns a function that lists the topics in which a commit that is in the log now may still lack a marker. */
   watchCommits(): () => string[] {
-    const committing = [...this.#entries.values()].flatMap(({ appended }) =>
-      appended?.state === 'PrepareCommit' ? appended : [],
-    );
+    const committing: Transaction[] = [];
+    for (const { appended } of this.#entries.values())
+      if (appended?.state === 'PrepareCommit') committing.push(appended);
     // A decision that is not replicated yet may send its markers at any moment.
     return () => committing.flatMap((decided) => this.#unmarked.get(decided)?.() ?? [...decided.partitions.keys()]);
   }
@@ -121,7 +121,7 @@ export class TransactionShard extends Shard<TransactionRecord> {
       return (await this.#confirm({ error: none })).error === none;
     }
     const abort = async (transactionalId: string): Promise<void> => {
-      // It may have waited for a restore point, behind a commit.
+      // It may have waited for a hold, behind a commit.
       const { error } = await this.request(transactionalId, (transaction, context) =>
         isUnfinished(transaction) && transaction.state === 'Ongoing'
           ? fence(transaction, context)

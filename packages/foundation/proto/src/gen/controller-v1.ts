@@ -2855,6 +2855,48 @@ export const ContinueRestoreRequest: MessageCodec<ContinueRestoreRequest> = mess
   },
 });
 
+export interface ConfirmMetadataRequest {
+}
+export const ConfirmMetadataRequest: MessageCodec<ConfirmMetadataRequest> = messageCodec<ConfirmMetadataRequest>({
+  empty: () => ({  }),
+  write() {
+  },
+  read(r, end) {
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return {  };
+  },
+});
+
+export interface ConfirmMetadataResponse {
+  readonly metadataOffset: number;
+}
+export const ConfirmMetadataResponse: MessageCodec<ConfirmMetadataResponse> = messageCodec<ConfirmMetadataResponse>({
+  empty: () => ({ metadataOffset: 0 }),
+  write(w, m) {
+    if (m.metadataOffset !== 0) int64Write(w.uint32(8), m.metadataOffset);
+  },
+  read(r, end) {
+    let metadataOffset: number = 0;
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 8:
+          metadataOffset = int64Read(r);
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { metadataOffset };
+  },
+});
+
 export interface DescribeFeaturesRequest {
 }
 export const DescribeFeaturesRequest: MessageCodec<DescribeFeaturesRequest> = messageCodec<DescribeFeaturesRequest>({
@@ -6240,6 +6282,8 @@ export const ControllerService: {
   /** Any quorum node tells which brokers keep asking it for the active controller. */
   readonly listVisitors: UnaryMethod<ListVisitorsRequest, ListVisitorsResponse>;
   readonly allocateProducerIds: UnaryMethod<AllocateProducerIdsRequest, AllocateProducerIdsResponse>;
+  /** Names metadata that has every change from before the request. From level 19 of metadata.version. */
+  readonly confirmMetadata: UnaryMethod<ConfirmMetadataRequest, ConfirmMetadataResponse>;
   readonly createTopics: UnaryMethod<CreateTopicsRequest, CreateTopicsResponse>;
   readonly deleteTopics: UnaryMethod<DeleteTopicsRequest, DeleteTopicsResponse>;
   /** Sent by the storage coordinator. DeleteTopics refuses the topics that can be undeleted. */
@@ -6309,6 +6353,7 @@ export const ControllerService: {
   reportReplicas: { kind: 'unary', path: '/moldau.controller.v1.Controller/ReportReplicas', request: ReportReplicasRequest, response: ReportReplicasResponse },
   listVisitors: { kind: 'unary', path: '/moldau.controller.v1.Controller/ListVisitors', request: ListVisitorsRequest, response: ListVisitorsResponse },
   allocateProducerIds: { kind: 'unary', path: '/moldau.controller.v1.Controller/AllocateProducerIds', request: AllocateProducerIdsRequest, response: AllocateProducerIdsResponse },
+  confirmMetadata: { kind: 'unary', path: '/moldau.controller.v1.Controller/ConfirmMetadata', request: ConfirmMetadataRequest, response: ConfirmMetadataResponse },
   createTopics: { kind: 'unary', path: '/moldau.controller.v1.Controller/CreateTopics', request: CreateTopicsRequest, response: CreateTopicsResponse },
   deleteTopics: { kind: 'unary', path: '/moldau.controller.v1.Controller/DeleteTopics', request: DeleteTopicsRequest, response: DeleteTopicsResponse },
   deleteKeptTopics: { kind: 'unary', path: '/moldau.controller.v1.Controller/DeleteKeptTopics', request: DeleteKeptTopicsRequest, response: DeleteTopicsResponse },

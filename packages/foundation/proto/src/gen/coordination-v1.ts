@@ -4,9 +4,12 @@ import { lengthDelimitedEnd, type MessageCodec, messageCodec, readNested, writeN
 import { int64Read, int64Write } from '../int64.ts';
 import { type EnumCodec, enumCodec } from '../enum-codec.ts';
 import { AffectedTopic, ClusterEvent, ClusterProblem, CountBacklogsRequest, CountBacklogsResponse, DescribeReportsRequest, EndTransactionRequest, EndTransactionResponse, InitProducerIdRequest, InitProducerIdResponse, LastShareLeader, MirrorQueueRequest, MirrorQueueResponse, MissingBroker, ProduceItem, QueueCounts, SendReportsRequest, SendReportsResponse, ShareEpochStart, UncheckedPart } from './api-v1.ts';
-import { QueueStart } from './metadata-v1.ts';
+import { PointPosition, QueueStart } from './metadata-v1.ts';
 
 const NO_BYTES = new Uint8Array(0);
+
+export type CutStep = 'unspecified' | 'prepare' | 'hold' | 'mark' | 'release' | 'check';
+export const cutStepCodec: EnumCodec<CutStep> = enumCodec([[0, 'unspecified'], [1, 'prepare'], [2, 'hold'], [3, 'mark'], [4, 'release'], [5, 'check']]);
 
 export type DeliveryState = 'unspecified' | 'available' | 'acknowledged' | 'archiving' | 'archived' | 'delayed';
 export const deliveryStateCodec: EnumCodec<DeliveryState> = enumCodec([[0, 'unspecified'], [1, 'available'], [2, 'acknowledged'], [3, 'archiving'], [4, 'archived'], [5, 'delayed']]);
@@ -437,6 +440,236 @@ export const TransactionMarkersResult: MessageCodec<TransactionMarkersResult> = 
       }
     }
     return { errorCodes };
+  },
+});
+
+export interface CutStepRequest {
+  readonly attempt: string;
+  readonly step: CutStep;
+  /** Both only for a preparation and a check. */
+  readonly metadataOffset: number;
+  readonly topicIds: readonly string[];
+}
+export const CutStepRequest: MessageCodec<CutStepRequest> = messageCodec<CutStepRequest>({
+  empty: () => ({ attempt: '', step: cutStepCodec.empty, metadataOffset: 0, topicIds: [] }),
+  write(w, m) {
+    if (m.attempt !== '') w.uint32(10).string(m.attempt);
+    if (m.step !== cutStepCodec.empty) w.uint32(16).int32(cutStepCodec.number(m.step));
+    if (m.metadataOffset !== 0) int64Write(w.uint32(24), m.metadataOffset);
+    for (const item of m.topicIds) w.uint32(34).string(item);
+  },
+  read(r, end) {
+    let attempt: string = '';
+    let step: CutStep = cutStepCodec.empty;
+    let metadataOffset: number = 0;
+    const topicIds: string[] = [];
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          attempt = r.string();
+          break;
+        case 16:
+          step = cutStepCodec.name(r.int32());
+          break;
+        case 24:
+          metadataOffset = int64Read(r);
+          break;
+        case 34:
+          topicIds.push(r.string());
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { attempt, step, metadataOffset, topicIds };
+  },
+});
+
+export interface CutStepResponse {
+  /** For so long this broker begins no hold. A preparation with such an answer has had no effect. */
+  readonly restMs: number;
+  /** The step has failed, because this topic lacks the marker of a commit. */
+  readonly unmarkedTopic: string;
+  /** A release has none unless the hold has lasted from its step until now. */
+  readonly notes?: CutNotes | undefined;
+}
+export const CutStepResponse: MessageCodec<CutStepResponse> = messageCodec<CutStepResponse>({
+  empty: () => ({ restMs: 0, unmarkedTopic: '', notes: undefined }),
+  write(w, m) {
+    if (m.restMs !== 0) w.uint32(8).int32(m.restMs);
+    if (m.unmarkedTopic !== '') w.uint32(18).string(m.unmarkedTopic);
+    if (m.notes !== undefined) writeNested(w, 26, CutNotes, m.notes);
+  },
+  read(r, end) {
+    let restMs: number = 0;
+    let unmarkedTopic: string = '';
+    let notes: CutNotes | undefined = undefined;
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 8:
+          restMs = r.int32();
+          break;
+        case 18:
+          unmarkedTopic = r.string();
+          break;
+        case 26:
+          notes = readNested(r, CutNotes);
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { restMs, unmarkedTopic, notes };
+  },
+});
+
+/** What a broker leads. It leaves out what it cannot answer for. */
+export interface CutNotes {
+  readonly marks: readonly CutMark[];
+  readonly transactionCoordinators: readonly CutCoordinator[];
+  readonly groupCoordinators: readonly CutCoordinator[];
+  readonly positions: readonly PointPosition[];
+}
+export const CutNotes: MessageCodec<CutNotes> = messageCodec<CutNotes>({
+  empty: () => ({ marks: [], transactionCoordinators: [], groupCoordinators: [], positions: [] }),
+  write(w, m) {
+    for (const item of m.marks) writeNested(w, 10, CutMark, item);
+    for (const item of m.transactionCoordinators) writeNested(w, 18, CutCoordinator, item);
+    for (const item of m.groupCoordinators) writeNested(w, 26, CutCoordinator, item);
+    for (const item of m.positions) writeNested(w, 34, PointPosition, item);
+  },
+  read(r, end) {
+    const marks: CutMark[] = [];
+    const transactionCoordinators: CutCoordinator[] = [];
+    const groupCoordinators: CutCoordinator[] = [];
+    const positions: PointPosition[] = [];
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          marks.push(readNested(r, CutMark));
+          break;
+        case 18:
+          transactionCoordinators.push(readNested(r, CutCoordinator));
+          break;
+        case 26:
+          groupCoordinators.push(readNested(r, CutCoordinator));
+          break;
+        case 34:
+          positions.push(readNested(r, PointPosition));
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { marks, transactionCoordinators, groupCoordinators, positions };
+  },
+});
+
+export interface CutMark {
+  /** In the `topic_ids` of the request. */
+  readonly topicIndex: number;
+  readonly partition: number;
+  readonly leaderEpoch: number;
+  readonly hasTransactions: boolean;
+  /** Why the offsets cannot be used, as a clause about the partition; empty if they can. */
+  readonly doubt: string;
+  /** As in moldau.api.v1.CutPartition. */
+  readonly startOffset: number;
+  readonly stableOffset: number;
+  readonly endOffset: number;
+  readonly compactedOffset: number;
+}
+export const CutMark: MessageCodec<CutMark> = messageCodec<CutMark>({
+  empty: () => ({ topicIndex: 0, partition: 0, leaderEpoch: 0, hasTransactions: false, doubt: '', startOffset: 0, stableOffset: 0, endOffset: 0, compactedOffset: 0 }),
+  write(w, m) {
+    if (m.topicIndex !== 0) w.uint32(8).int32(m.topicIndex);
+    if (m.partition !== 0) w.uint32(16).int32(m.partition);
+    if (m.leaderEpoch !== 0) w.uint32(24).int32(m.leaderEpoch);
+    if (m.hasTransactions !== false) w.uint32(32).bool(m.hasTransactions);
+    if (m.doubt !== '') w.uint32(42).string(m.doubt);
+    if (m.startOffset !== 0) int64Write(w.uint32(48), m.startOffset);
+    if (m.stableOffset !== 0) int64Write(w.uint32(56), m.stableOffset);
+    if (m.endOffset !== 0) int64Write(w.uint32(64), m.endOffset);
+    if (m.compactedOffset !== 0) int64Write(w.uint32(72), m.compactedOffset);
+  },
+  read(r, end) {
+    let topicIndex: number = 0;
+    let partition: number = 0;
+    let leaderEpoch: number = 0;
+    let hasTransactions: boolean = false;
+    let doubt: string = '';
+    let startOffset: number = 0;
+    let stableOffset: number = 0;
+    let endOffset: number = 0;
+    let compactedOffset: number = 0;
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 8:
+          topicIndex = r.int32();
+          break;
+        case 16:
+          partition = r.int32();
+          break;
+        case 24:
+          leaderEpoch = r.int32();
+          break;
+        case 32:
+          hasTransactions = r.bool();
+          break;
+        case 42:
+          doubt = r.string();
+          break;
+        case 48:
+          startOffset = int64Read(r);
+          break;
+        case 56:
+          stableOffset = int64Read(r);
+          break;
+        case 64:
+          endOffset = int64Read(r);
+          break;
+        case 72:
+          compactedOffset = int64Read(r);
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { topicIndex, partition, leaderEpoch, hasTransactions, doubt, startOffset, stableOffset, endOffset, compactedOffset };
+  },
+});
+
+export interface CutCoordinator {
+  readonly partition: number;
+  readonly leaderEpoch: number;
+}
+export const CutCoordinator: MessageCodec<CutCoordinator> = messageCodec<CutCoordinator>({
+  empty: () => ({ partition: 0, leaderEpoch: 0 }),
+  write(w, m) {
+    if (m.partition !== 0) w.uint32(8).int32(m.partition);
+    if (m.leaderEpoch !== 0) w.uint32(16).int32(m.leaderEpoch);
+  },
+  read(r, end) {
+    let partition: number = 0;
+    let leaderEpoch: number = 0;
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 8:
+          partition = r.int32();
+          break;
+        case 16:
+          leaderEpoch = r.int32();
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { partition, leaderEpoch };
   },
 });
 
@@ -2992,6 +3225,13 @@ export const CoordinationService: {
   addPartitionsToTransaction: { kind: 'unary', path: '/moldau.coordination.v1.Coordination/AddPartitionsToTransaction', request: AddPartitionsToTransactionRequest, response: AddPartitionsToTransactionResponse },
   writeTransactionMarkers: { kind: 'unary', path: '/moldau.coordination.v1.Coordination/WriteTransactionMarkers', request: WriteTransactionMarkersRequest, response: WriteTransactionMarkersResponse },
   identify: { kind: 'unary', path: '/moldau.coordination.v1.Coordination/Identify', request: IdentifyRequest, response: IdentifyResponse },
+};
+
+export const CutBrokerService: {
+  /** Each step is sent when all brokers have answered the one before. Only the release may follow any step. */
+  readonly stepCut: UnaryMethod<CutStepRequest, CutStepResponse>;
+} = {
+  stepCut: { kind: 'unary', path: '/moldau.coordination.v1.CutBroker/StepCut', request: CutStepRequest, response: CutStepResponse },
 };
 
 export const LagService: {

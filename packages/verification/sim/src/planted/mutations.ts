@@ -759,7 +759,7 @@ export const MUTATIONS: Readonly<Record<string, readonly Mutation[]>> = {
   ],
   'point-before-markers': [
     {
-      file: 'cluster/object-storage/src/backups/points/point-transactions.ts',
+      file: 'cluster/coordinators/src/transactions/decided-commits.ts',
       find: 'unmarked?.() ?? []',
       replace: '[]',
     },

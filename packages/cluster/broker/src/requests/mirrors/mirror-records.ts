@@ -100,6 +100,7 @@ export async function answerTarget(
   if (clusterId !== own)
     throw new RequestError('INCONSISTENT_CLUSTER_ID', `cluster ${own} answered, not the source: check the addresses`);
   if (question === undefined) throw new RequestError('INVALID_REQUEST', 'the request of the mirror has no question');
+  if (question.kind === 'cut') return { cut: await services.cuts.answer(access, question.value) };
   return question.kind === 'alter'
     ? { altered: await alterMirror(services, access, question.value) }
     : confirmFence(services.requests, access, question.value);

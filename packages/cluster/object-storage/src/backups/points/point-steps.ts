@@ -3,7 +3,7 @@
  * reasons.
  */
 import { getOrCreate, RequestError, sleep, type Timer, unreachable } from '@moldau/base';
-import type { TransactionCoordinator } from '@moldau/coordinators';
+import { DecidedCommits, type Holder, type TransactionCoordinator } from '@moldau/coordinators';
 import { backupPass, type ClusterImage } from '@moldau/metadata';
 import { PointPartition, type PointStep, type PointStepRequest, type PointStepResponse } from '@moldau/proto';
 import type { ControllerAccess } from '../../broker-view.ts';
@@ -11,7 +11,7 @@ import { emptyAt, NEW_MANIFEST } from '../../formats/partition-manifest.ts';
 import type { LedManifest } from '../../uploads/led-manifest.ts';
 import type { TieringContext } from '../../uploads/tiering-context.ts';
 import { withTruncation } from '../../uploads/tree/truncation.ts';
-import { DecidedCommits, OpenProducers } from './point-transactions.ts';
+import { OpenProducers } from './open-producers.ts';
 import { PointUploads } from './point-uploads.ts';
 
 /** The longest time for which DeleteRecords waits for the uploads of a restore point. */
@@ -75,6 +75,8 @@ export class PointSteps {
   readonly #passes = new Map<string, number>();
   #step: PointStep = 'unspecified';
   #stepBeganMs = 0;
+  #commitHold: Holder | undefined;
+  #freeze: Holder | undefined;
   #commits = new DecidedCommits([]);
   /** The topics whose transaction markers did not arrive during the preparation. */
   #unmarked: ReadonlySet<string> = new Set();
@@ -110,13 +112,13 @@ export class PointSteps {
           this.#missingMarker(request.holdMs * MARKER_WAIT_SHARE),
         );
         const { coordinators, unmarkedTopics } = this.#checkedCommits();
-        return { waitsFor, partitions: coordinators, unmarkedTopics };
+        return { waitsFor, partitions: coordinators.map((each) => PointPartition.create(each)), unmarkedTopics };
       }
       case 'mark':
         this.#mark(request.index);
         return {};
       case 'release':
-        this.#parts.transactions.hold.end();
+        this.#commitHold?.end();
         this.#parts.wake();
         return { heldProducerIds: this.#isLenient ? this.#commits.activeProducers(this.#elapsedMs + ANSWER_MS) : [] };
       case 'collect':
@@ -131,8 +133,8 @@ export class PointSteps {
     this.#silence?.cancel();
     this.uploads.close();
     this.#collected = undefined;
-    this.#parts.transactions.hold.end();
-    this.#context.freeze.end();
+    this.#commitHold?.end();
+    this.#freeze?.end();
   }
 
   #enter(step: PointStep): boolean {
@@ -150,11 +152,11 @@ export class PointSteps {
   #check(): void {
     const step = this.#step;
     if (step === 'end') throw pointFailure('it has given up the attempt');
-    if ((step === 'hold' || step === 'mark') && !this.#parts.transactions.hold.isOn)
+    if ((step === 'hold' || step === 'mark') && !this.#commitHold?.isOn)
       throw pointFailure("it had to release a transaction's commit that had waited too long for the other brokers");
     const needsFreeze =
       step === 'hold' || step === 'mark' || (!this.#isLenient && (step === 'release' || step === 'collect'));
-    if (needsFreeze && this.#collected === undefined && !this.#context.freeze.isOn)
+    if (needsFreeze && this.#collected === undefined && !this.#freeze?.isOn)
       throw pointFailure('a deletion of records has waited too long for the uploads');
   }
 
@@ -173,12 +175,12 @@ export class PointSteps {
   }
 
   #hold({ holdMs }: PointStepRequest): void {
-    const { freeze } = this.#context;
+    const freeze = this.#context.freeze.begin(FREEZE_MS_MAX);
+    this.#freeze = freeze;
     this.#unmarked = new Set(this.#commits.unmarkedTopics);
     this.uploads = this.uploads.again(() => freeze.isOn);
     if (this.#isLenient) this.#open = new OpenProducers(this.#parts.all());
-    freeze.begin(FREEZE_MS_MAX);
-    this.#parts.transactions.hold.begin(holdMs);
+    this.#commitHold = this.#parts.transactions.hold.begin(holdMs);
     this.#watchCommits();
   }
 
@@ -212,7 +214,7 @@ export class PointSteps {
           ...(typeof result === 'string' ? { omission: result } : { manifest: result }),
         }),
       );
-      this.#context.freeze.end();
+      this.#freeze?.end();
     }
     const end = request.index + POINT_PAGE_MANIFESTS_MAX;
     const partitions = this.#collected.slice(request.index, end);
