@@ -234,9 +234,11 @@ export interface FailoverPoint {
   readonly endOffsets: readonly number[];
   /** From level 19. Unix ms of the consistent point at which a forced failover has cut the topic; 0 if it has not. */
   readonly cutMs: number;
+  /** From level 19. Has the records that were copied beyond that point; empty if there were none. */
+  readonly savedTopic: string;
 }
 export const FailoverPoint: MessageCodec<FailoverPoint> = messageCodec<FailoverPoint>({
-  empty: () => ({ topic: '', topicId: '', sourceTopicId: '', endOffsets: [], cutMs: 0 }),
+  empty: () => ({ topic: '', topicId: '', sourceTopicId: '', endOffsets: [], cutMs: 0, savedTopic: '' }),
   write(w, m) {
     if (m.topic !== '') w.uint32(10).string(m.topic);
     if (m.topicId !== '') w.uint32(18).string(m.topicId);
@@ -247,6 +249,7 @@ export const FailoverPoint: MessageCodec<FailoverPoint> = messageCodec<FailoverP
       w.ldelim();
     }
     if (m.cutMs !== 0) int64Write(w.uint32(40), m.cutMs);
+    if (m.savedTopic !== '') w.uint32(50).string(m.savedTopic);
   },
   read(r, end) {
     let topic: string = '';
@@ -254,6 +257,7 @@ export const FailoverPoint: MessageCodec<FailoverPoint> = messageCodec<FailoverP
     let sourceTopicId: string = '';
     const endOffsets: number[] = [];
     let cutMs: number = 0;
+    let savedTopic: string = '';
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -275,11 +279,14 @@ export const FailoverPoint: MessageCodec<FailoverPoint> = messageCodec<FailoverP
         case 40:
           cutMs = int64Read(r);
           break;
+        case 50:
+          savedTopic = r.string();
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { topic, topicId, sourceTopicId, endOffsets, cutMs };
+    return { topic, topicId, sourceTopicId, endOffsets, cutMs, savedTopic };
   },
 });
 

@@ -220,6 +220,12 @@ export class Subscription {
     }
   }
 
+  /** Makes {@link take} return the log start offset once more. */
+  repeatStart(): void {
+    this.#isStartNew = true;
+    this.#arrival?.resolve();
+  }
+
   /** Makes room for as many bytes as were taken. */
   done(bytes: number): void {
     if (bytes > 0) this.#owner.credit(bytes);

@@ -190,7 +190,7 @@ export function partitionsOf({ name, topicId, partitionCount }: Topic): CopyPart
 }
 
 /** Sets configs of topics, or with `undefined` resets them. Those of one topic change together. @throws MoldauError */
-export async function setConfigs<T extends Topic>(
+export async function setConfigs<T extends Pick<Topic, 'name'>>(
   client: Client,
   topics: readonly T[],
   valuesOf: (topic: T) => Readonly<Record<string, string | undefined>>,

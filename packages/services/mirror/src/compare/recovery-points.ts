@@ -36,6 +36,10 @@ export interface RecoveryPoint {
   readonly completeMs: number | null;
   /** Transactions that are open at the end of the copy. A failover aborts them. */
   readonly abortedTransactions: number;
+  /** Unix ms of the consistent point at which the topic is cut. Absent if the copy is opened as it is. */
+  readonly consistentMs?: number;
+  /** Has the records of the topic that were copied beyond that point. */
+  readonly savedTopic?: string;
 }
 
 interface Failover {
@@ -101,7 +105,9 @@ export async function recoveryPoints(
     const unknown = compared.unknown ?? (isUnconfirmed ? 'the source has not confirmed its history' : undefined);
     const copyEnd = lostOffset === undefined ? end : Math.max(lostOffset, source?.start ?? 0);
     const beyond = lagRecords({ sourceEnd: source?.end ?? last?.sourceEndOffset ?? -1, copyEnd });
-    const completeMs = missingOffsets === 0 && unknown === undefined ? askedMs : (last?.completeMs ?? null);
+    const { cutMs, savedTopic } = point;
+    const copiedMs = cutMs > 0 && end < (last?.endOffset ?? 0) ? cutMs : (last?.completeMs ?? null);
+    const completeMs = missingOffsets === 0 && unknown === undefined ? askedMs : copiedMs;
     return [
       {
         ...withoutCopy(compared, lostOffset === undefined ? (missingOffsets ?? beyond) : beyond, unknown),
@@ -109,6 +115,8 @@ export async function recoveryPoints(
         endOffset: end,
         earlierOffsets: relation === 'only in target' ? 0 : (compared.earlierOffsets?.source ?? null),
         ...(lostOffset === undefined ? { completeMs } : { divergesAt: lostOffset }),
+        ...(cutMs > 0 && { consistentMs: cutMs }),
+        ...(savedTopic !== '' && { savedTopic }),
         abortedTransactions: of.aborted.get(key) ?? marked.get(key) ?? 0,
       },
     ];

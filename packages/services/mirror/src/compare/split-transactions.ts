@@ -1,5 +1,5 @@
 /**
- * Finds the transactions that a forced failover may have split. A log does not say which other partitions a transaction
+ * Finds the transactions that a forced failover without a consistent point may have split. A log does not say which other partitions a transaction
  * has, so they are found by producer: one is suspect if it has committed in a copy after the time up to which all copies
  * are complete, and has lost records in another partition. Markers have the time of the source's brokers.
  */
@@ -47,7 +47,9 @@ export async function findSplits(
   call: Call,
 ): Promise<Splits> {
   const incomplete = points.filter((it) => !it.isExact || it.missingRecords + it.abortedTransactions > 0);
-  if (incomplete.length === 0 || points.length < 2) return { producers: [], groupIds: [], unknown: undefined };
+  const isConsistent = points.every(({ hasCopy, consistentMs }) => !hasCopy || consistentMs !== undefined);
+  if (isConsistent || incomplete.length === 0 || points.length < 2)
+    return { producers: [], groupIds: [], unknown: undefined };
   const found = new Map<ProducerId, SplitTransactions>();
   const note: Note = (part, at, producerId, offset) => {
     const empty = () => ({ producerId, committed: new Map(), aborted: new Map(), missing: new Map() });

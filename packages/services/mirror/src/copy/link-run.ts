@@ -20,6 +20,7 @@ import {
 import { SILENT } from '../compare/judgement.ts';
 import { PartitionLag } from '../compare/partition-lag.ts';
 import type { LinkStore } from '../link/link-store.ts';
+import { PointKeeper } from '../point/point-keeper.ts';
 import { AwaitedCommits } from '../sync/groups/awaited-commits.ts';
 import { guardedCall } from '../sync/rounds/guarded-call.ts';
 import type { StateSync } from '../sync/state-sync.ts';
@@ -35,6 +36,8 @@ import { TopicCopy } from './topic-copy.ts';
 /** Pauses between the rounds of each task. */
 const TOPICS_EVERY_MS = 5_000;
 const REPORT_EVERY_MS = 1_000;
+const CUTS_EVERY_MS = 300;
+const POINTS_EVERY_MS = 100;
 const REPAIRS_EVERY_MS = 1_000;
 const SWEEP_EVERY_MS = 60_000;
 const CALL_MS = 10_000;
@@ -64,6 +67,7 @@ export class LinkRun {
   readonly #aborter: LinkedAbortController;
   readonly #call: Call;
   readonly #context: CopyContext;
+  readonly #point: PointKeeper;
   readonly #copies = new Map<string, TopicCopy>();
   /** The current problems, by the task that found them. */
   readonly #problems = new Map<string, readonly MirrorProblem[]>();
@@ -72,6 +76,8 @@ export class LinkRun {
   readonly #tasks = new Set<Promise<void>>();
   readonly #awaitedCommits = new AwaitedCommits();
   #blocked: ReadonlyMap<string, TopicPlan['blocked'][number]['why']> = new Map();
+  /** The topics that the last plan could not copy, or not create. */
+  #unplanned: ReadonlySet<string> = new Set();
   /** The ids of the copies that have findings, and whose original is gone. */
   #orphans: ReadonlySet<string> = new Set();
   #partitionCount = 0;
@@ -85,8 +91,18 @@ export class LinkRun {
     this.#state = state;
     this.#aborter = new LinkedAbortController(signal);
     this.#call = { timeoutMs: CALL_MS, signal: this.#aborter };
+    const moved = movedTopics(link);
+    const isLeftOut = (topic: string): boolean => {
+      const copy = this.#copies.get(topic);
+      return moved.has(topic) || (copy === undefined ? this.#unplanned.has(topic) : this.#isHalted(copy));
+    };
+    const followed = (): ConfiguredTopic[] =>
+      [...this.#copies.values()].flatMap((copy) => (this.#isHalted(copy) ? [] : copy.topic));
+    this.#point = new PointKeeper(clusters, link, { followed, isLeftOut }, this.#call);
+    this.#point.pointMs = state.store.progress(link.name)?.pointMs ?? 0;
     this.#context = {
       ...clusters,
+      point: this.#point,
       reader: new BatchReader(partsOf(clusters.source)),
       throttle: new Throttle(link.bytesPerSecondMax),
       creditBytes: () => this.#creditBytes(),
@@ -101,7 +117,6 @@ export class LinkRun {
         this.#copies.get(at.topic)?.lags[at.partition]?.skipped(end - start);
       },
     };
-    const moved = movedTopics(link);
     for (const [name, copy] of previous ? previous.#copies : [])
       if (copy.unnoted !== undefined && !moved.has(name)) this.#copies.set(name, copy);
     this.#every('topics', TOPICS_EVERY_MS, () => this.#syncTopics());
@@ -194,6 +209,7 @@ export class LinkRun {
       why === 'failed' ? this.#blocked.has(topic) : why !== 'too-many',
     );
     this.#blocked = new Map(blocked.map(({ topic, why }) => [topic, why]));
+    this.#unplanned = new Set(plan.blocked.flatMap(({ topic, why }) => (why === 'failed' ? [] : topic)));
     // The guard asks again, but it throws. A link that has changed by now is no problem to report.
     const isDue = changesTopics(plan) && (await this.#mayChange());
     const guarded = isDue && (await guardedCall(clusters.target, { link, mayChange: this.#mayChange }, call));
@@ -207,7 +223,8 @@ export class LinkRun {
     const copies = [...this.#copies.values()].filter((copy) => copy.unnoted === undefined).map(({ topic }) => topic);
     const halted = [...this.#copies.values()].filter((copy) => copy.unnoted !== undefined).map(({ topic }) => topic);
     const round = { link: this.#link, store: this.#state.store, copies, halted, mayChange: this.#mayChange };
-    return sync.copy(this.#clusters, { ...round, awaitedCommits: this.#awaitedCommits }, this.#call);
+    const awaitPoint = (): Promise<void> => this.#point.awaitPresent();
+    return sync.copy(this.#clusters, { ...round, awaitedCommits: this.#awaitedCommits, awaitPoint }, this.#call);
   }
 
   /** Finds the copies in the target. They are copied even if the topics of the source cannot be compared. */
@@ -240,6 +257,8 @@ export class LinkRun {
   }
 
   #startActiveTasks(): void {
+    this.#every('taking a consistent point', CUTS_EVERY_MS, () => this.#point.take().then(() => []));
+    this.#every('storing a consistent point', POINTS_EVERY_MS, () => this.#point.advance().then(() => []));
     for (const sync of STATE_SYNCS)
       if (sync.everyMs !== undefined) this.#every(sync.name, sync.everyMs, () => this.#syncState(sync));
     this.#every('repairs', REPAIRS_EVERY_MS, () => this.#repair());
@@ -362,6 +381,7 @@ export class LinkRun {
     this.#state.progress = {
       ...this.#state.watch.findings,
       reportedMs: this.#ports.clock.wallMs(),
+      pointMs: this.#point.pointMs,
       topics: copies.map(({ topic: { name, topicId }, lags }) => ({
         topic: name,
         topicId,

@@ -4,7 +4,7 @@ import { MIRROR_SOURCE_TASK } from '@moldau/metadata';
 import type { MirrorLink, MirrorProblem, MirrorProgress } from '@moldau/proto';
 import { SILENT } from '../compare/judgement.ts';
 import { reportedPartitions } from '../compare/reported-partitions.ts';
-import { totalLag } from '../operations/status.ts';
+import { pointSeconds, totalLag } from '../operations/status.ts';
 import type { CopierState } from './link-run.ts';
 
 /** Problems of a mirror that the brokers learn. `moldau mirror status` shows the others. */
@@ -42,6 +42,11 @@ export function* lagSamples(mirror: string, progress: MirrorProgress, nowMs: num
   yield gauge('moldau_mirror_unknown_lags', 'Partitions and patterns whose lag is not known now.', unknown, { mirror });
   const uncopied = partitions.filter(({ hasCopy }) => !hasCopy).length;
   yield gauge('moldau_mirror_uncopied_partitions', 'Partitions of the source that have no copy.', uncopied, { mirror });
+  const age = pointSeconds(progress, nowMs);
+  if (age !== undefined)
+    yield gauge('moldau_mirror_point_age_seconds', 'Age of the consistent point of a mirror with transactions.', age, {
+      mirror,
+    });
   for (const { topic, partition, lagRecords, isLagKnown, lagSeconds, skippedRecords } of partitions) {
     const labels = { mirror, topic, partition: String(partition) };
     if (isLagKnown || lagRecords > 0)

@@ -1,8 +1,15 @@
-import { type AbortSignalLike, exponentialBackoffMs, MalformedBytesError, type Offset, withJitter } from '@moldau/base';
+import {
+  type AbortSignalLike,
+  exponentialBackoffMs,
+  MalformedBytesError,
+  type Offset,
+  type Timer,
+  withJitter,
+} from '@moldau/base';
 import { MoldauError } from '@moldau/client';
 import { delay, partsOf } from '@moldau/client/parts';
 import type { AppendMirroredRequest, MirroredResult } from '@moldau/proto';
-import { type BatchHeader, batchEndOffset, batchPlaceAt, splitBatches } from '@moldau/records';
+import { type BatchHeader, batchEndOffset, batchPlaceAt, isTransactional, splitBatches } from '@moldau/records';
 import { type BatchReader, type Subscription, unreadableText } from '../cluster/batch-reader.ts';
 import { type Call, type Clusters, failureOf } from '../cluster/call.ts';
 import { appendMirrored, type CopyPartition, type Purges } from '../cluster/mirror-calls.ts';
@@ -10,6 +17,7 @@ import { checkPassed, describeSides, resume } from '../history/comparison.ts';
 import { followedStart, keepsRecords } from '../history/kept-records.ts';
 import type { RepairContext } from '../history/repair.ts';
 import { epochBefore } from '../history/source-epochs.ts';
+import type { PointKeeper } from '../point/point-keeper.ts';
 import { type CopiedTopic, CopyHistory } from './copy-history.ts';
 import type { Throttle } from './throttle.ts';
 
@@ -18,12 +26,15 @@ const BACKOFF_MS_MIN = 50;
 const BACKOFF_MS_MAX = 2_000;
 /** Time after which failures count as a problem. Shorter ones are a change of leaders. */
 const PROBLEM_AFTER_MS = 5_000;
+/** Time after which a deletion that the consistent point has held back is looked at again. */
+const HELD_START_MS = 500;
 const NO_BYTES = new Uint8Array(0);
 
 /** What the copiers of all partitions of a link share. */
 export interface CopyContext extends Clusters, RepairContext {
   readonly reader: BatchReader;
   readonly throttle: Throttle;
+  readonly point: Pick<PointKeeper, 'mark' | 'startLimit'>;
   readonly creditBytes: () => number;
   readonly copied: (counts: { readonly bytes: number; readonly records: number }) => void;
   /** The source has deleted these offsets before they were copied. */
@@ -46,6 +57,7 @@ export class PartitionCopier {
   #failing: { readonly sinceMs: number; count: number; message: string } | undefined;
   #endOffset: Offset = 0;
   #lastEpoch = -1;
+  #heldStart: Timer | undefined;
 
   constructor(context: CopyContext, at: CopyPartition, of: CopiedTopic, signal: AbortSignalLike) {
     this.#context = context;
@@ -126,6 +138,7 @@ export class PartitionCopier {
         await this.#history.confirmedBy(leaderEpoch, copy, this.#call);
       return await this.#follow(resumed, copy, { isSaved: isDoubtful });
     } finally {
+      this.#heldStart?.cancel();
       resumed.close();
     }
   }
@@ -138,10 +151,16 @@ export class PartitionCopier {
       const last = headers.at(-1);
       const purges = last && (await this.#history.admit(copy, headers, subscription, this.#call));
       const keepsStart = !isSaved && keepsRecords({ topic: this.#of.topic, at: this.#at, copy });
-      const start = Math.min(
+      const wanted = Math.min(
         keepsStart ? 0 : logStartOffset,
         last === undefined ? copy.endOffset : batchEndOffset(last),
       );
+      // Records that were deleted before they were copied must not become a gap that readers pass unawares.
+      const start = wanted > copy.endOffset ? wanted : Math.min(wanted, this.#context.point.startLimit(this.#at));
+      this.#heldStart?.cancel();
+      if (wanted > Math.max(start, copy.logStartOffset))
+        this.#heldStart = this.#ports.timers.after(HELD_START_MS, () => subscription.repeatStart());
+      await this.#markTransactions(copy, headers);
       if (fresh.length > 0 || start > copy.logStartOffset) {
         copy = await this.#append(copy, { records: fresh, logStartOffset: start, ...purges });
         this.#failing = undefined;
@@ -149,6 +168,17 @@ export class PartitionCopier {
       if (last !== undefined) this.#history.reached();
       subscription.done(records.length);
     }
+  }
+
+  async #markTransactions(
+    { endOffset, logStartOffset }: MirroredResult,
+    headers: readonly BatchHeader[],
+  ): Promise<void> {
+    const offset = headers.find((it) => isTransactional(it) && it.baseOffset >= endOffset)?.baseOffset;
+    if (offset === undefined) return;
+    const { topicId, partition } = this.#at;
+    const mark = { topicId, partition, startOffset: logStartOffset, stableOffset: offset, endOffset: offset };
+    await this.#context.point.mark(mark);
   }
 
   async #append(

@@ -13,6 +13,7 @@ import { restoreOldCopies } from '../history/old-copies.ts';
 import { decidedLink } from '../link/adoption.ts';
 import { checkGuard } from '../link/mirror-control.ts';
 import { type Runner, topicFilter } from '../link/move.ts';
+import { CutBack, closeSaved, NOT_CUT } from './cut-back.ts';
 import { noteUncopiedSchemas, reserveSchemaIds } from '../sync/schemas/schema-ids.ts';
 import { STATE_SYNCS } from '../sync/state-syncs.ts';
 import { finalEnds, promoteTopic, stopTopics } from './promotion.ts';
@@ -62,14 +63,20 @@ export async function openCopies(runner: Runner, isCompared: boolean, unguarded:
   const failures: string[] = [];
   const aborted = new Map<string, number>();
   const found: FailoverPoint[] = [];
+  const cutBack = move.isForced ? await CutBack.open(runner, call) : undefined;
   const stopped = await eachTopic(copies, { failures, call }, async (copy) => {
-    if (!pointed.has(copy.topicId)) await restoreOldCopies({ ...runner, acceptsLoss: move.acceptsLoss }, copy, call);
+    let cut = NOT_CUT;
+    if (!pointed.has(copy.topicId)) {
+      await restoreOldCopies({ ...runner, acceptsLoss: move.acceptsLoss }, copy, call);
+      cut = (await cutBack?.apply(runner, move, copy, call)) ?? cut;
+    }
     const ends = await finalEnds(target, copy, call);
     const { name: topic, topicId } = copy;
     for (const [partition, end] of ends.entries())
       if (!pointed.has(topicId) || end.openTransactions > 0)
         aborted.set(partitionKey({ topic, partition }), end.openTransactions);
-    found.push({ topic, topicId, sourceTopicId: inSource(copy).topicId, endOffsets: ends.map((it) => it.endOffset) });
+    const endOffsets = ends.map((it) => it.endOffset);
+    found.push({ topic, topicId, sourceTopicId: inSource(copy).topicId, endOffsets, ...cut });
   });
   points = mergedPoints(points, found);
   // The point of an open topic cannot be found again, and a late write of the link may erase it there.
@@ -79,6 +86,7 @@ export async function openCopies(runner: Runner, isCompared: boolean, unguarded:
     fenceAndCount(runner, { moves: topicFilter(move), reported, aborted, isCompared }, call),
     eachTopic(stopped, { failures, call }, async (copy) => {
       await reserveSchemaIds({ ...runner, isForced: move.isForced }, copy, call);
+      await closeSaved(runner, points.find(({ topicId }) => topicId === copy.topicId) ?? NOT_CUT, call);
       await promoteTopic(target, copy, call);
     }),
   ]);

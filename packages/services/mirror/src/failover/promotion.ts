@@ -8,7 +8,7 @@ import { partitionsOf, setConfigs, type Topic } from '../cluster/topics.ts';
 // The steps that make a copy writable. Each can be repeated.
 
 /** Closes the topics to copiers and producers. @throws MoldauError */
-export function stopTopics(target: Client, topics: readonly Topic[], call: Call): Promise<void> {
+export function stopTopics(target: Client, topics: readonly Pick<Topic, 'name'>[], call: Call): Promise<void> {
   return setConfigs(target, topics, () => ({ 'mirror.state': 'stopped' }), call);
 }
 

@@ -1,9 +1,15 @@
 /** Makes the record in the source follow the one in the target. */
-import { NO_ERROR, present, RequestError, type RpcChannel } from '@moldau/base';
+import { present, type RpcChannel } from '@moldau/base';
 import { type Client, MoldauError } from '@moldau/client';
-import { askLeaders, errorFromWire, partitionKey, partsOf, SHARE_OFFSETS } from '@moldau/client/parts';
-import { AlterMirrorRequest, type MirrorFence, MirrorSourceRequest, MirrorSourceResponse } from '@moldau/proto';
+import { askLeaders, partitionKey, partsOf } from '@moldau/client/parts';
+import {
+  AlterMirrorRequest,
+  type MirrorFence,
+  type MirrorSourceRequest,
+  type MirrorSourceResponse,
+} from '@moldau/proto';
 import { type Call, type Clusters, failureOf, hasCode } from '../cluster/call.ts';
+import { askSource } from '../cluster/source-questions.ts';
 import { partitionsOf } from '../cluster/topics.ts';
 import type { Runner, SourceFence } from '../link/move.ts';
 
@@ -74,17 +80,12 @@ export class SourceRecord {
     return partsOf(this.#source).calls.any((channel, limits) => this.#ask(channel, question, limits), call);
   }
 
-  async #ask(
+  #ask(
     channel: RpcChannel,
     question: MirrorSourceRequest['question'],
     limits: Parameters<RpcChannel['call']>[2],
   ): Promise<MirrorSourceResponse> {
-    const request = { groups: [], failover: MirrorSourceRequest.encode({ clusterId: this.#clusterId, question }) };
-    const { failover } = await channel.call(SHARE_OFFSETS, request, limits);
-    if (failover === null) throw new RequestError('UNSUPPORTED_VERSION', 'the source has no records of mirrors');
-    const response = MirrorSourceResponse.decode(failover);
-    if (response.errorCode === NO_ERROR) return response;
-    throw errorFromWire(response.errorCode, response.message);
+    return askSource(channel, { clusterId: this.#clusterId, question }, limits);
   }
 }
 

@@ -6,7 +6,7 @@
 import { type Offset, present } from '@moldau/base';
 import type { Client } from '@moldau/client';
 import { partsOf } from '@moldau/client/parts';
-import type { SavedPartition } from '@moldau/proto';
+import { FailoverPoint, type SavedPartition } from '@moldau/proto';
 import { isTransactional } from '@moldau/records';
 import { type Call, mapConcurrently } from '../cluster/call.ts';
 import { describeMirrored, truncateMirrored } from '../cluster/mirror-calls.ts';
@@ -101,7 +101,7 @@ export async function savePartitions(
   if (found.length === 0) return new Map();
   const { target, name, store } = context;
   const { topicId } = topic;
-  const point = { topic: topic.name, topicId, sourceTopicId: topicId, endOffsets: [] };
+  const point = FailoverPoint.create({ topic: topic.name, topicId, sourceTopicId: topicId });
   const { ofRepairs, nextName } = present(
     (await listSavedTopics(target, [point], call)).get(topic.name),
     'saved topics',

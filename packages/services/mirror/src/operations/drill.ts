@@ -10,6 +10,7 @@ import { type RecoveryPoint, recoveryPoints } from '../compare/recovery-points.t
 import { finalEnds, promoteTopic, stopTopics } from '../failover/promotion.ts';
 import { LinkStore } from '../link/link-store.ts';
 import { overtakenError } from '../link/mirror-control.ts';
+import { CutBack } from '../failover/cut-back.ts';
 import { copyConfigs } from '../sync/topics/topic-plan.ts';
 import { statusOf } from './status.ts';
 
@@ -61,6 +62,7 @@ export async function drill(
     throw new MoldauError('POLICY_VIOLATION', message);
   }
   const endOf = (at: CopyPartition): MirroredResult => present(ends.get(partitionKey(at)), 'the end of a copy');
+  const cutBack = await CutBack.open({ target, store, name }, call);
   const points = await recoveryPoints(
     clusters,
     {
@@ -68,7 +70,9 @@ export async function drill(
         topic: copy.name,
         topicId: copy.topicId,
         sourceTopicId: inSource(copy).topicId,
-        endOffsets: partitionsOf(copy).map((at) => endOf(at).endOffset),
+        endOffsets: partitionsOf(copy).map((at) => cutBack?.endOf(at, endOf(at).endOffset) ?? endOf(at).endOffset),
+        cutMs: cutBack?.timeOf(copy) ?? 0,
+        savedTopic: '',
       })),
       reported,
       stored: { name, store },

@@ -22,6 +22,8 @@ export interface LinkStatus {
   readonly isCopierRunning: boolean;
   /** As of the last report. After a failover, the last report before it. */
   readonly partitions: readonly PartitionStatus[];
+  /** Age of the consistent point at which a forced failover would cut the copies; undefined without one. */
+  readonly pointSeconds: number | undefined;
   /** The moved topics of which nothing is left behind. */
   readonly wholeTopics: ReadonlySet<string>;
   /** Names and patterns under which the source may have further topics, as of the last report. */
@@ -80,6 +82,7 @@ export function statusOf(store: LinkStore, name: string, nowMs: number): LinkSta
     link,
     isCopierRunning,
     partitions: withFailoverPoints(partitions, link, wholeTopics),
+    pointSeconds: progress && isWorking(link) ? pointSeconds(progress, atMs) : undefined,
     wholeTopics,
     unlistedTopics: progress?.unlistedTopics ?? [],
     problems: [
@@ -89,6 +92,10 @@ export function statusOf(store: LinkStore, name: string, nowMs: number): LinkSta
     ],
     differences: progress?.differences ?? [],
   };
+}
+
+export function pointSeconds({ pointMs }: MirrorProgress, atMs: number): number | undefined {
+  return pointMs === 0 ? undefined : Math.max(atMs - pointMs, 0) / 1000;
 }
 
 /** Returns the problems of a running copier. */

@@ -37,6 +37,8 @@ export interface SyncRound {
   readonly mayChange: () => Promise<boolean>;
   /** Present in the rounds of a copier, which share it. */
   readonly awaitedCommits?: AwaitedCommits;
+  /** Present in the rounds of a copier. Comes between reading positions in the source and writing them. */
+  readonly awaitPoint?: () => Promise<void>;
   /** Present in the rounds of a planned failover. */
   readonly handover?: Handover;
 }

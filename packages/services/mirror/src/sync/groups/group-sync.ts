@@ -190,6 +190,7 @@ async function syncGroups(clusters: Clusters, round: SyncRound, call: Call): Pro
       if (selected.has(groupId)) changes.push(...(await deletionsOf(work, { ...of, wanted })));
       return changes;
     });
+    if (planned.values().some((changes) => changes.length > 0)) await round.awaitPoint?.();
     const held = await holdBeforeLosses(clusters, round, { planned, topics, ends }, call);
     for (const problem of held.problems) work.problems.push(problem);
     await eachGroup(work, [...held.changes.keys()], async (groupId) => {

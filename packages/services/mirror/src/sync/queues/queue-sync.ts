@@ -102,6 +102,7 @@ async function syncQueues(clusters: Clusters, round: SyncRound, call: Call): Pro
       const end = ends.get(partitionKey(queue));
       return end !== undefined && !isSame(existing.get(queueKey(queue)), stateWithin(queue, end));
     });
+    if (changed.length > 0) await round.awaitPoint?.();
     const losses = await lossesBelow(clusters, round, { changed, topics, ends }, call);
     if (!(await round.mayChange())) return [];
     await mapConcurrently(checked, async (queue) => {

@@ -37,6 +37,10 @@ interface Failover extends StoredLink {
   readonly note: (text: string) => void;
 }
 
+export function isSchemaTopic(topic: ConfiguredTopic): boolean {
+  return topic.name === SCHEMAS_TOPIC || configOf(topic, 'backup.order') === 'schemas';
+}
+
 /**
  * Appends a jump to a stopped copy if it is the topic of a registry. So no registry finds the topic writable without it, and
  * none has to run. A planned failover that has closed the original needs no jump.
@@ -45,7 +49,7 @@ export async function reserveSchemaIds(link: Failover, copy: ConfiguredTopic, ca
   if (copy.partitionCount !== 1 || configOf(copy, 'cleanup.policy') !== 'compact') return;
   if (!link.isForced && (await isClosed(link, copy, call))) return;
   const { target } = link;
-  const isDeclared = copy.name === SCHEMAS_TOPIC || configOf(copy, 'backup.order') === 'schemas';
+  const isDeclared = isSchemaTopic(copy);
   const at = { topic: copy.name, topicId: copy.topicId, partition: 0 };
   const known = await highestIdIn(target, { topic: copy.name, isDeclared }, call).catch((error: unknown) => {
     // A forced failover must not depend on old records, which may be in a bucket that is gone.

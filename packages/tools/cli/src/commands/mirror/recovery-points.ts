@@ -38,6 +38,12 @@ export async function showFailover(
   how: { readonly done: string; readonly isForced: boolean; readonly acceptsLoss?: boolean | undefined },
 ): Promise<number> {
   context.note(`${how.done}; ${missingText(points)}`);
+  const consistentMs = points.find((it) => it.consistentMs !== undefined)?.consistentMs;
+  if (consistentMs !== undefined)
+    context.note(`transactions continue from the consistent point of ${timeText(consistentMs)}`);
+  for (const [savedTopic, topic] of new Map(points.map((it) => [it.savedTopic, it.topic])))
+    if (savedTopic !== undefined)
+      context.warn(`topic ${topic}: the records that were copied beyond that point are saved in ${savedTopic}`);
   const { producers, groupIds, unknown } = await findSplits(clusters, how.isForced ? points : [], context.call);
   for (const each of producers.slice(0, SPLITS_MAX)) context.warn(splitText(each));
   if (producers.length > SPLITS_MAX)

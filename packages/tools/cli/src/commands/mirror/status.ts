@@ -88,10 +88,12 @@ async function findLinks(context: Context, name: string | undefined): Promise<Li
   });
   if (found.length === 0) await noteClosed(context, target);
   for (const status of found) {
-    const { link, takeover, isFailingOver, partitions } = status;
+    const { link, takeover, isFailingOver, partitions, pointSeconds } = status;
     if (isFailingOver)
       context.note(`${link.name}: a failover is under way; if its command is gone, a copier goes on with it`);
     if (takeover !== undefined) context.note(takeover);
+    if (pointSeconds !== undefined)
+      context.note(`${link.name}: the consistent point of its transactions is ${pointSeconds.toFixed(1)} s old`);
     if (partitions.length === 0 || isLagKnown(status)) continue;
     context.note(
       link.state === 'failed-over'
@@ -120,13 +122,13 @@ function shown<T extends MirrorLag>(lag: T): Shown<T> {
 }
 
 function mirrorRow(status: LinkStatus) {
-  const { link, isCopierRunning, partitions, problems } = status;
+  const { link, isCopierRunning, partitions, problems, pointSeconds = null } = status;
   const lag = shown({ ...totalLag(partitions), isLagKnown: isLagKnown(status) });
   const { name, state, sourceAddresses: source, sourceClusterId, topics, groups, copiesAcls, bytesPerSecondMax } = link;
   const settings = { source, sourceClusterId, topics, groups, copiesAcls, bytesPerSecondMax };
   const { excludedTopics, excludedGroups, movedGroups, copiesQuotas } = link;
   const scope = { excludedTopics, excludedGroups, movedGroups, copiesQuotas };
-  return { name, state, ...settings, ...scope, isCopierRunning, ...lag, problems: problems.length };
+  return { name, state, ...settings, ...scope, isCopierRunning, ...lag, pointSeconds, problems: problems.length };
 }
 
 function topicRows({ link, partitions, problems, wholeTopics }: LinkStatus) {

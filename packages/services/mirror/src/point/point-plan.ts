@@ -1,0 +1,100 @@
+/** Decides whether the copies have reached a cut of the source, and what is then stored as the point. */
+import type { Offset } from '@moldau/base';
+import { partitionKey } from '@moldau/client/parts';
+import type { Cut, PointMark, PointPosition } from '@moldau/proto';
+import type { Topic } from '../cluster/topics.ts';
+
+/** A cut with all that the copies must reach. Its topic ids are those of the source. */
+export interface AskedCut extends Cut {
+  /** When it was asked for: in Unix ms, and by the monotonic clock. */
+  readonly timeMs: number;
+  readonly askedMs: number;
+  /** The topics without transactions that it refers to: the inputs of its groups, and schemas. */
+  readonly others: readonly (Topic & { readonly endOffsets: readonly Offset[] })[];
+  /** Copies that had marks before it was asked for, and whose originals were gone. */
+  readonly orphanIds: readonly string[];
+}
+
+/** The copies as a copier knows them. */
+export interface Copies {
+  /** Those that it copies now, by the id of their original. */
+  readonly followed: ReadonlyMap<string, Topic>;
+  /** Whether nothing copies this topic until an operator acts, or it has moved. No point waits for it. */
+  readonly isLeftOut: (topic: string) => boolean;
+}
+
+export interface PointContent {
+  readonly marks: readonly PointMark[];
+  readonly positions: readonly PointPosition[];
+}
+
+/** Returns the offsets that the copy of each topic must reach. */
+export function neededEnds({ topics, others, positions }: AskedCut): AskedCut['others'] {
+  const read = new Map<string, Offset>();
+  for (const position of positions)
+    read.set(markKey(position), Math.max(read.get(markKey(position)) ?? 0, position.offset));
+  const inputIds = new Set(positions.map(({ topicId }) => topicId));
+  return [
+    ...topics.map(({ name, topicId, partitions }) => ({
+      name,
+      topicId,
+      partitionCount: partitions.length,
+      endOffsets: partitions.map(({ endOffset }) => endOffset),
+    })),
+    ...others.map((topic) => {
+      const upToPosition = (end: Offset, partition: number): Offset =>
+        Math.min(end, read.get(markKey({ ...topic, partition })) ?? 0);
+      return inputIds.has(topic.topicId) ? { ...topic, endOffsets: topic.endOffsets.map(upToPosition) } : topic;
+    }),
+  ];
+}
+
+/** @param ends of the copies, by {@link partitionKey} */
+export function isReached(cut: AskedCut, { followed, isLeftOut }: Copies, ends: ReadonlyMap<string, Offset>): boolean {
+  return neededEnds(cut).every(({ name: topic, topicId, endOffsets }) => {
+    const endOf = (partition: number): Offset =>
+      followed.has(topicId) ? (ends.get(partitionKey({ topic, partition })) ?? 0) : 0;
+    return isLeftOut(topic) || endOffsets.every((end, partition) => end <= endOf(partition));
+  });
+}
+
+/**
+ * Returns a topic in which the source has compacted records beyond the cut. They may have replaced earlier ones before those
+ * were copied, so a copy that ends at the cut could lack keys.
+ */
+export function compactedPast(cut: Cut, later: Cut): string | undefined {
+  const now = new Map(later.topics.map(({ topicId, partitions }) => [topicId, partitions]));
+  return cut.topics.find(({ topicId, partitions }) =>
+    partitions.some(({ endOffset }, partition) => (now.get(topicId)?.[partition]?.compactedOffset ?? 0) > endOffset),
+  )?.name;
+}
+
+/** Returns a cut that is reached, under the ids of the copies. */
+export function contentOf(cut: AskedCut, { followed }: Copies): PointContent {
+  const ends = new Map(neededEnds(cut).map(({ topicId, endOffsets }) => [topicId, endOffsets]));
+  const inCopy = <T extends Pick<PointMark, 'topicId' | 'partition'>>(item: T): T[] => {
+    const copy = followed.get(item.topicId);
+    return copy !== undefined && item.partition < copy.partitionCount ? [{ ...item, topicId: copy.topicId }] : [];
+  };
+  return {
+    marks: cut.topics.flatMap(({ topicId, partitions }) =>
+      partitions.flatMap(({ startOffset, stableOffset, endOffset }, partition) =>
+        inCopy({ topicId, partition, startOffset, stableOffset, endOffset }),
+      ),
+    ),
+    // A group may commit an offset beyond the end of the log.
+    positions: cut.positions.flatMap((it) => {
+      const end = ends.get(it.topicId)?.[it.partition];
+      return end === undefined ? [] : inCopy({ ...it, offset: Math.min(it.offset, end) });
+    }),
+  };
+}
+
+/** Keeps the oldest cut and the newest, so that the point advances at any lag. */
+export function thinned<T>(cuts: readonly T[]): T[] {
+  return cuts.filter((_, index) => index % 2 === 0 || index === cuts.length - 1);
+}
+
+export function markKey({ topicId, partition }: Pick<PointMark, 'topicId' | 'partition'>): string {
+  return `${topicId} ${partition}`;
+}

@@ -1,0 +1,172 @@
+import { randomInteger } from '@moldau/base';
+import { sampled } from '@moldau/sim-host/test-tier';
+import { expect, test } from 'vitest';
+import { drill, failBack, findSplits, planFailback } from '../../src/index.ts';
+import { BANK_TOPICS, Bank, committedIn, PARTITIONS } from './bank.ts';
+import { COMPACTED } from './ledger.ts';
+import { CALL, LINK, MirrorWorld } from './mirror-world.ts';
+
+const SEEDS = Array.from({ length: 60 }, (_, index) => index + 1);
+
+const hasPoint = async (world: MirrorWorld): Promise<boolean> => (await world.status()).pointSeconds !== undefined;
+
+function destroyEast(world: MirrorWorld): void {
+  for (const machine of world.east.machines) machine.losePower();
+}
+
+test.each(sampled(SEEDS, 3))('consistent point: seed %i destroys the source under load', (seed) =>
+  MirrorWorld.run({ seed, brokers: seed % 3 === 0 ? 1 : 3 }, async (world) => {
+    const { east, west, network } = world;
+    const random = world.random.fork('story');
+    await east.admin.createTopics(BANK_TOPICS.map((name) => ({ name, partitions: PARTITIONS })));
+    await world.link();
+    const copiers = ['copier', 'copier-2'].slice(0, 1 + (seed % 2)).map((host) => world.copier(host));
+    for (const { host } of copiers)
+      for (const [index, broker] of east.brokers.entries())
+        network.setQuality(host, broker.host, { startMs: 1 + 30 * index, endMs: 5 + 40 * index });
+    const bank = new Bank();
+    const app = world.machine('app', async (ports) => bank.start(ports, east));
+    await world.until('there is a point', () => hasPoint(world));
+    const victim = [undefined, copiers[0], west.brokers[1], east.brokers[0]][seed % 4];
+    victim?.kill();
+    await world.sleep(300);
+    victim?.start();
+    await world.sleep(randomInteger(random, 500, 3_000));
+    const seen = await Promise.all(['debits', 'credits'].map((topic) => committedIn(west, topic)));
+    destroyEast(world);
+    app.kill();
+
+    const points = await world.failOver(true);
+    const [debits, credits] = [await committedIn(west, 'debits'), await committedIn(west, 'credits')];
+    expect(credits).toEqual(debits);
+    expect(debits).toEqual(expect.arrayContaining(seen.flat()));
+    const [{ consistentMs = 0 } = {}] = points;
+    expect(consistentMs).toBeGreaterThan(0);
+    const before = [...bank.committedMs].flatMap(([value, atMs]) => (atMs < consistentMs ? value : []));
+    expect(debits).toEqual(expect.arrayContaining(before));
+    expect(await findSplits({ source: undefined, target: west.client }, points, CALL)).toMatchObject({ producers: [] });
+
+    bank.isOpen = false;
+    world.machine('app-2', async (ports) => bank.start(ports, west));
+    const orders = await committedIn(west, 'orders');
+    await world.until('all is booked', async () => (await committedIn(west, 'booked')).includes(orders.at(-1) ?? ''));
+    await world.sleep(1_000);
+    expect(await committedIn(west, 'booked')).toEqual(orders);
+  }),
+);
+
+/** A mirror of the topics `a` and `b`, which has a point after one transaction. */
+async function mirrored(world: MirrorWorld, configs: Record<string, string> = {}) {
+  await world.east.admin.createTopics(['a', 'b', 'plain'].map((name) => ({ name, partitions: 1, configs })));
+  await world.link();
+  const copier = world.copier();
+  const producer = world.east.producer({ transactionalId: 't' });
+  const commit = (value: string, topics = ['a', 'b']) =>
+    producer.transaction(async (transaction) => {
+      for (const topic of topics) await transaction.send(topic, { key: 'k', value });
+    });
+  await commit('first');
+  await world.until('there is a point', () => hasPoint(world));
+  /** Stops the point, while `a` is copied: a transaction has a part in a topic that is not copied. */
+  const stall = async (): Promise<void> => {
+    await world.west.admin.alterConfigs([{ type: 'topic', name: 'b', setting: 'mirror.state', value: 'stopped' }]);
+    await commit('second');
+    await world.expectEqual('a');
+    await world.sleep(1_000);
+  };
+  return { copier, commit, stall };
+}
+
+test('consistent point: what is copied beyond it is hidden, saved and reported, and a failback saves it too', () =>
+  MirrorWorld.run({}, async (world) => {
+    const { east, west } = world;
+    const { stall, copier } = await mirrored(world);
+    await stall();
+    await east.send('plain', ['kept']);
+    await world.expectEqual('plain');
+    expect(await west.read('a')).toEqual(['0 first']);
+    expect((await world.status()).pointSeconds).toBeGreaterThan(1);
+    copier.kill();
+
+    const points = await world.failOver(true);
+    expect(points).toMatchObject([
+      { topic: 'a', endOffset: 2, missingRecords: 2, savedTopic: '__failback.1.a' },
+      { topic: 'b', endOffset: 2, missingRecords: 2 },
+      { topic: 'plain', endOffset: 1, missingRecords: 0 },
+    ]);
+    expect(await world.failOver(true)).toMatchObject([{ savedTopic: '__failback.1.a' }, {}, {}]);
+    expect([await west.read('a'), await west.read('b')]).toEqual([['0 first'], ['0 first']]);
+    expect(await west.read('__failback.1.a')).toEqual(['2 second']);
+    expect(await west.config('__failback.1.a', 'mirror.state')).toBe('stopped');
+    await west.send('a', ['own']);
+    expect((await west.read('a')).at(-1)).toMatch(/own/);
+
+    const back = world.clusters(west, east);
+    const saved = await failBack(back, await planFailback(back, { name: LINK, sourceAddresses: west.kafka, sourceProfile: '' }, CALL), CALL);
+    expect(saved).toMatchObject([{ records: 1 }, { records: 1 }]);
+    world.copier('back', west, east);
+    await world.until('the old source follows', async () => String(await east.read('a')).endsWith('own'));
+  }));
+
+test('consistent point: a drill reports the ends of the point', () =>
+  MirrorWorld.run({}, async (world) => {
+    const { commit } = await mirrored(world);
+    await world.sleep(1_000);
+    await world.east.admin.createTopics([{ name: 'new', partitions: 1 }]);
+    await commit('second', ['a', 'new']);
+    await world.expectEqual('a');
+    const { points } = await drill(world.clusters(), LINK, CALL);
+    expect(points[0]).toMatchObject({ topic: 'a', endOffset: 2 });
+    await world.until('the new topic has joined', async () => (await world.west.read('a')).length === 2);
+    expect(await world.west.read('new')).toEqual(['0 second']);
+  }));
+
+test('consistent point: no offset and no deletion passes it', () =>
+  MirrorWorld.run({}, async (world) => {
+    const { east, west } = world;
+    const { stall } = await mirrored(world);
+    await east.send('plain', ['input']);
+    await stall();
+    await east.admin.alterGroupOffsets('reader', [{ topic: 'plain', partition: 0, offset: 1n }]);
+    await east.admin.deleteRecords([{ topic: 'a', partition: 0, before: 4n }]);
+    await world.sleep(5_000);
+    expect(await west.range('a')).toEqual([0, 4]);
+    expect(await west.admin.listGroups()).toEqual([]);
+
+    await west.admin.alterConfigs([{ type: 'topic', name: 'b', setting: 'mirror.state', value: 'mirroring' }]);
+    await world.until('the deletion follows', async () => String(await west.range('a')) === '4,4');
+    await world.until('the offset follows', async () => (await west.admin.listGroups()).length === 1);
+  }));
+
+test('consistent point: a compacted copy keeps the value of the point', () =>
+  MirrorWorld.run({}, async (world) => {
+    const { commit, stall } = await mirrored(world, COMPACTED);
+    await stall();
+    for (const value of ['third', 'fourth', 'fifth']) await world.sleep(1_500).then(() => commit(value));
+    await world.sleep(3_000);
+    destroyEast(world);
+    await world.failOver(true);
+    expect(await world.west.read('a')).toEqual(['0 first']);
+  }));
+
+test('consistent point: a deleted original holds up nothing, and its copy can be read to its end', () =>
+  MirrorWorld.run({}, async (world) => {
+    const { commit } = await mirrored(world);
+    await commit('second');
+    await world.expectEqual('b');
+    await world.east.admin.deleteTopics(['b']);
+    await commit('third', ['a']);
+    await world.until('the point goes on', async () => (await world.west.read('a')).length === 3);
+    expect(await world.west.read('b')).toEqual(['0 first', '2 second']);
+  }));
+
+test('consistent point: a mirror without transactions has none', () =>
+  MirrorWorld.run({}, async (world) => {
+    await world.east.admin.createTopics([{ name: 'plain', partitions: 1 }]);
+    await world.link();
+    world.copier();
+    await world.east.send('plain', ['a']);
+    await world.expectEqual('plain');
+    await world.sleep(2_000);
+    expect(await hasPoint(world)).toBe(false);
+  }));
