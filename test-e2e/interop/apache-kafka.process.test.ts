@@ -88,8 +88,9 @@ test('mirror: copies Apache Kafka, hides its aborted records, and fails over', a
 
   const fenced = await cluster.run(['mirror', 'failover', 'dr', '--fence', '-y']);
   expect(fenced).toMatchObject({ code: 1, err: expect.stringContaining('the source has no authorizer') });
-  const failover = await cluster.run(['mirror', 'failover', 'dr', '-y']);
-  expect(failover).toMatchObject({ code: 0, err: expect.stringContaining('it has no read-only topics') });
+  const unchosen = await cluster.run(['mirror', 'failover', 'dr', '-y']);
+  expect(unchosen).toMatchObject({ code: 1, err: expect.stringMatching(/would be lost.*--fence.*--no-fence/) });
+  expect(await cluster.run(['mirror', 'failover', 'dr', '--no-fence', '-y'])).toMatchObject({ code: 0 });
   await cluster.send('orders', ['third']);
   const resumed = await cluster.run(['consume', 'orders', '-g', 'billing', '-n', '2', '-f', '%o %v\\n']);
   expect(resumed.out).toBe('6 second\n9 third\n');
@@ -125,7 +126,7 @@ test(
     const copier = new CommandProcess(['-b', cluster.local.bootstrap.join(), 'mirror', 'run', 'dr']);
     onTestFinished(() => copier.kill());
     await until('the copier reports', async () => (await cluster.run(['mirror', 'status', 'dr'])).code === 0);
-    const failover = await cluster.run(['mirror', 'failover', 'dr', '-y']);
+    const failover = await cluster.run(['mirror', 'failover', 'dr', '--no-fence', '-y']);
     expect(failover).toMatchObject({ code: 0, err: expect.stringContaining('queue mailers: the source tells only') });
     await using target = createClient({ bootstrap: cluster.local.bootstrap, logger: pinoLogger({ level: 'silent' }) });
     await using moved = target.producer({ value: string() });

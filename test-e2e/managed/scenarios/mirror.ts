@@ -27,7 +27,7 @@ export async function moveAndReturn(site: Site): Promise<void> {
   await done(mirror('failover move --groups billing -y -q'));
   if (!site.offers('DescribeAcls'))
     expect((await mirror('failover move --fence -y -q')).err).toContain('the source has no ACLs');
-  await done(mirror('failover move -y'));
+  await done(mirror('failover move --no-fence -y'));
   await done(site.onMoldau('produce orders', 'd\ne\n'));
   // The marker of the failover has offset 3.
   expect(await done(site.onMoldau('consume orders -g billing -n 3 -f %o%v'))).toBe('1b2c4d');

@@ -78,7 +78,7 @@ test('move from Kafka: lost records and missed tombstones are reported and repai
     err: expect.stringContaining('has lost records'),
   });
   expect((await mirror('repair dr --topics * --yes')).out).toMatch(/events +0 +1 +3 +__failback.1.events +source lost/);
-  expect(await mirror('failover dr --yes')).toMatchObject({ code: 0 });
+  expect(await mirror('failover dr --no-fence --yes')).toMatchObject({ code: 0 });
   expect(await keysOf(cluster.client, 'events')).toEqual(['kept', 'other', 'last']);
   expect(await keysOf(cluster.client, '__failback.1.events')).toEqual(['lost', 'last']);
   expect(new Set(await keysOf(cluster.client, 'table'))).toEqual(new Set(['tick']));

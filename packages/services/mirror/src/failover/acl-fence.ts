@@ -15,15 +15,7 @@ export interface Fence {
   readonly name: string;
   readonly store: LinkStore;
   readonly topics: readonly string[];
-  /** Whether the user has asked for a fence. Only then ACLs are changed. */
-  readonly usesAcls: boolean;
   readonly note: (text: string) => void;
-}
-
-/** Some topics may be closed even if this fails. @throws MoldauError */
-export async function closeSource(source: Client, fence: Fence, call: Call): Promise<void> {
-  if (fence.usesAcls) return await denyWrites(source, fence, call);
-  fence.note('the source is not closed to producers (it has no read-only topics): stop them yourself, or use --fence');
 }
 
 /** Undoes {@link closeSource}, or tells the user how to. */
@@ -40,7 +32,8 @@ export async function reopenSource(source: Client, fence: Fence, call: Call): Pr
   }
 }
 
-async function denyWrites(source: Client, fence: Fence, call: Call): Promise<void> {
+/** Some topics may be closed even if this fails. @throws MoldauError */
+export async function closeSource(source: Client, fence: Fence, call: Call): Promise<void> {
   const { name, store, topics, note } = fence;
   let acls: readonly Acl[];
   try {
@@ -49,10 +42,10 @@ async function denyWrites(source: Client, fence: Fence, call: Call): Promise<voi
     if (hasCode(error, 'CLUSTER_AUTHORIZATION_FAILED')) throw fenceError(LACKS_RIGHT);
     if (hasCode(error, 'UNSUPPORTED_VERSION'))
       throw fenceError(
-        'the source has no ACLs. Stop its producers, or take their rights away at its provider, and leave out --fence',
+        'the source has no ACLs. Stop its producers, or take their rights away at its provider, and use --no-fence',
       );
     if (!hasCode(error, 'SECURITY_DISABLED')) throw error;
-    throw fenceError('the source has no authorizer. Stop its producers, and leave out --fence');
+    throw fenceError('the source has no authorizer. Stop its producers, and use --no-fence');
   }
   // Such a topic is used by super users, whom no ACL stops, or by everyone, whom its first ACL locks out.
   const open = topics.find((topic) => !acls.some((acl) => appliesToTopic(acl, topic)));

@@ -68,6 +68,11 @@ export class Handover {
     const generation = this.#record?.generation ?? 0;
     const { term } = control.state;
     const scope = closedScope({ ...control.state, move });
+    if (scope !== undefined && this.#record === undefined && move.fences === undefined)
+      throw handoverError(
+        'records that a producer still writes to the source would be lost. Add --fence, which closes its topics by an ACL',
+        NO_FENCE,
+      );
     const value = MirrorFence.create({ generation: generation + 1, term, scope, state: 'closing' });
     try {
       await this.#record?.alter({ change: { kind: 'fence', value }, validateOnly: true }, call);
@@ -215,6 +220,7 @@ export class Handover {
 }
 
 const NOTHING = 'nothing was failed over';
+const NO_FENCE = '--no-fence, after you have stopped its producers';
 
 function throwFirst([problem]: readonly MirrorProblem[]): void {
   if (problem !== undefined) throw handoverError(problemText(problem));
@@ -229,5 +235,5 @@ export function handoverError(why: string, flag = '--force'): MoldauError {
 }
 
 function unfencedError({ message }: Pick<MoldauError, 'message'>): MoldauError {
-  return handoverError(`the source cannot be closed: ${message}`, '--no-fence, after you have stopped its producers');
+  return handoverError(`the source cannot be closed: ${message}`, NO_FENCE);
 }

@@ -29,7 +29,7 @@ export class PlainFence implements SourceFence {
   async finalEnds(call: Call): Promise<ReadonlyMap<string, number> | string> {
     const { source } = this.#runner;
     const topics = await this.#list(call);
-    if (this.#move.fences !== false) await this.#close(topics, { ...call, timeoutMs: this.#move.timeoutMs });
+    if (this.#move.fences === true) await this.#close(topics, { ...call, timeoutMs: this.#move.timeoutMs });
     if (topics.length === 0) return new Map();
     const stable = (await endOffsets(source, topics, call, 'stable')).ends;
     const { ends } = await endOffsets(source, topics, call);
@@ -52,13 +52,13 @@ export class PlainFence implements SourceFence {
       if (control.state.phase !== 'handing-over') return;
       await store.refresh(call).catch(failed);
       const link = store.link(name);
-      if (this.#move.fences !== false && isWorking(link)) {
+      if (this.#move.fences === true && isWorking(link)) {
         const names = this.#seen.size > 0 ? [...this.#seen] : (await this.#list(call)).map((topic) => topic.name);
         const moved = movedTopics(link);
         await reopenSource(this.#runner.source, this.#fenceOf(names.filter((topic) => !moved.has(topic))), call);
       }
       await control.proceed('abort', call, { failure });
-      if (this.#move.fences !== false && this.#seen.size > 0) await control.proceed('leave-source', call);
+      if (this.#move.fences === true && this.#seen.size > 0) await control.proceed('leave-source', call);
     } catch (error) {
       failed(error);
       if (this.#move.fences === true) note(`if topics of the source stay read-only, ${HOW_TO_REOPEN}`);
@@ -81,6 +81,6 @@ export class PlainFence implements SourceFence {
   }
 
   #fenceOf(topics: readonly string[]): Fence {
-    return { ...this.#runner, topics, usesAcls: this.#move.fences === true };
+    return { ...this.#runner, topics };
   }
 }
