@@ -54,17 +54,12 @@ export function allowsKeyIndex(features: ReadonlyMap<string, number>): boolean {
   return (features.get(METADATA_VERSION) ?? 0) >= RELEASE_0_4_LEVEL;
 }
 
-/** Whether all brokers and controllers take part in the cuts for mirrors. */
-export function allowsCuts(features: ReadonlyMap<string, number>): boolean {
-  return (features.get(METADATA_VERSION) ?? 0) >= RELEASE_0_4_LEVEL;
-}
-
 /** Whether a reassignment may store the order of the replicas from before it. */
 export function allowsOriginOrder(features: ReadonlyMap<string, number>): boolean {
   return (features.get(METADATA_VERSION) ?? 0) >= RELEASE_0_4_LEVEL;
 }
 
-/** Whether the metadata may have the consistent points of mirrors. */
+/** Whether the metadata may have the consistent points of mirrors, and all nodes take part in the cuts for them. */
 export function allowsMirrorPoints(features: ReadonlyMap<string, number>): boolean {
   return (features.get(METADATA_VERSION) ?? 0) >= RELEASE_0_4_LEVEL;
 }

@@ -26,6 +26,7 @@ export class BrokerChannels {
   readonly #options: { readonly purpose: string; readonly clientId: string };
   readonly #addressOf: (brokerId: NodeId) => string | undefined;
   readonly #channels = new Map<NodeId, { readonly channel: RpcChannel; checkedMs: number }>();
+  #isClosed = false;
 
   constructor(
     ports: ChannelPorts,
@@ -37,8 +38,9 @@ export class BrokerChannels {
     this.#addressOf = addressOf;
   }
 
-  /** Returns undefined for a broker that is not registered. */
+  /** Returns undefined for a broker that is not registered, and after {@link close}: nobody would close a new channel. */
   to(brokerId: NodeId): RpcChannel | undefined {
+    if (this.#isClosed) return undefined;
     const address = this.#addressOf(brokerId);
     const open = this.#channels.get(brokerId);
     const nowMs = this.#ports.clock.nowMs();
@@ -63,6 +65,7 @@ export class BrokerChannels {
   }
 
   close(): void {
+    this.#isClosed = true;
     for (const brokerId of [...this.#channels.keys()]) this.drop(brokerId);
   }
 

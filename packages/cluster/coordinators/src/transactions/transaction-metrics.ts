@@ -26,10 +26,10 @@ export function* transactionSamples(
   yield counter(`${prefix}_aborts_total`, 'Aborted transactions, including those after their timeout', aborts);
   yield counter(`${prefix}_timeouts_total`, 'Transactions that were aborted after their timeout', timeouts);
   yield counter(`${prefix}al_id_expirations_total`, 'Transactional ids that were deleted unused', expirations);
-  yield counter(`${prefix}_holds_total`, 'Commits that have waited for a restore point', waited.count);
+  yield counter(`${prefix}_holds_total`, 'Commits that have waited for a restore point or a mirror', waited.count);
   yield counter(
     `${prefix}_hold_seconds_total`,
-    'Time for which commits have waited for restore points',
+    'Time for which commits have waited for restore points and mirrors',
     waited.ms / 1000,
   );
 }

@@ -54,23 +54,29 @@ export class CutAttempt {
     const brokers = this.#leadersWith(coordinatorTopics(this.#image));
     const prepared = await this.#all(brokers, { step: 'prepare', ...this.#subject }, CALL_TIMEOUT_MS);
     if (prepared.some(({ restMs }) => restMs > 0)) throw cutFailure('commits have just waited for another cut');
-    const release = (): Promise<CutStepResponse>[] =>
-      brokers.map((brokerId) => this.#call(brokerId, { step: 'release' }, CALL_TIMEOUT_MS));
     try {
       await this.#all(brokers, { step: 'hold' }, HOLD_MS_MAX);
       await this.#all(brokers, { step: 'mark' }, HOLD_MS_MAX);
     } catch (error) {
-      // A broker that this does not reach ends its hold by itself.
-      await Promise.allSettled(release());
+      await this.#release(brokers);
       throw error;
     }
-    return await this.#confirmed(await Promise.all(release()));
+    const answers = (await this.#release(brokers)).map((outcome) => {
+      if (outcome.status === 'fulfilled') return outcome.value;
+      throw outcome.reason;
+    });
+    return await this.#confirmed(answers);
   }
 
   /** @throws RequestError */
   async check(): Promise<ConfirmedNotes> {
     const request = { step: 'check', ...this.#subject } as const;
     return await this.#confirmed(await this.#all(this.#leadersWith([]), request, CALL_TIMEOUT_MS));
+  }
+
+  /** Waits for all answers, since each tells of a rest. A broker that the call does not reach ends its hold by itself. */
+  #release(brokers: readonly NodeId[]): Promise<PromiseSettledResult<CutStepResponse>[]> {
+    return Promise.allSettled(brokers.map((brokerId) => this.#call(brokerId, { step: 'release' }, CALL_TIMEOUT_MS)));
   }
 
   get #subject(): Partial<CutStepRequest> {
@@ -105,7 +111,7 @@ export class CutAttempt {
 
   async #call(brokerId: NodeId, fields: Partial<CutStepRequest>, timeoutMs: number): Promise<CutStepResponse> {
     const channel = this.#parts.channels.to(brokerId);
-    if (channel === undefined) throw cutFailure(`broker ${brokerId} was removed`);
+    if (channel === undefined) throw cutFailure(`broker ${brokerId} cannot be reached`);
     const request = CutStepRequest.create({ ...fields, attempt: this.#id });
     const answer = await channel.call(CutBrokerService.stepCut, request, { timeoutMs }).catch((error: unknown) => {
       if (!(error instanceof RpcError || error instanceof RequestError)) throw error;

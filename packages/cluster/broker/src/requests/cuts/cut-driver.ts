@@ -3,7 +3,7 @@
  * delays commits, so one broker takes all cuts, one at a time, and the callers that have waited for one share it.
  */
 import { checkCount, RequestError, sleep } from '@moldau/base';
-import { allowsCuts, type ClusterImage } from '@moldau/metadata';
+import { allowsMirrorPoints, type ClusterImage } from '@moldau/metadata';
 import type { Cut, CutRequest } from '@moldau/proto';
 import type { Access } from '../../access/authorization/access.ts';
 import { CutAttempt, type CutParts } from './cut-attempt.ts';
@@ -24,9 +24,10 @@ interface Waiter extends CutCaller {
 export class CutDriver {
   readonly #parts: CutParts;
   /** They share the next attempt. The one that runs has begun before they came. */
-  #waiting: Waiter[] = [];
+  readonly #waiting: Waiter[] = [];
   #callers = 0;
   #isDriving = false;
+  #nextAttemptMs = Number.NEGATIVE_INFINITY;
 
   constructor(parts: CutParts) {
     this.#parts = parts;
@@ -35,7 +36,7 @@ export class CutDriver {
   /** @throws RequestError */
   async answer(access: Access, request: CutRequest): Promise<Cut> {
     const { scope, topicIds, isCheck } = request;
-    if (!allowsCuts(this.#parts.requests.image().features))
+    if (!allowsMirrorPoints(this.#parts.requests.image().features))
       throw new RequestError(
         'UNSUPPORTED_VERSION',
         'consistent points need level 19 of metadata.version in the source',
@@ -74,9 +75,11 @@ export class CutDriver {
     const { clock, timers } = this.#parts.requests;
     this.#isDriving = true;
     while (this.#waiting.length > 0) {
-      const restEndMs = await this.#serve(this.#waiting.splice(0));
+      const pauseMs = this.#nextAttemptMs - clock.nowMs();
       // The added millisecond is for timers that fire early.
-      await sleep(timers, Math.max(PAUSE_MS_MIN, Math.ceil(restEndMs - clock.nowMs()) + 1));
+      if (pauseMs > 0) await sleep(timers, Math.ceil(pauseMs) + 1);
+      const restEndMs = await this.#serve(this.#waiting.splice(0));
+      this.#nextAttemptMs = Math.max(restEndMs, clock.nowMs() + PAUSE_MS_MIN);
     }
     this.#isDriving = false;
   }

@@ -58,10 +58,12 @@ function doubtAbout({ leader, history, config }: LedPartition): string {
 
 /**
  * Replicas compact independently, and a copier may have read from a former leader that had come further than this one.
- * But no leader compacts beyond its high watermark, and those of all former ones are at most the start of this epoch.
+ * But no replica compacts beyond its last stable offset. Those of all former leaders are at most the start of this epoch,
+ * and at most the present one.
  */
 function compactedOffset({ leader, log, history: { manifest }, config }: LedPartition): Offset {
   const compactedEnd = Math.max(log.compactedEnd, manifest?.compactedEnd ?? 0);
   if (!config.isCompacted && compactedEnd === 0) return 0;
-  return Math.max(compactedEnd, log.lineage.supersedingEnd, manifest?.wholeFrom ?? 0, leader.epochStart);
+  const reach = Math.max(compactedEnd, log.lineage.supersedingEnd, manifest?.wholeFrom ?? 0, leader.epochStart);
+  return Math.min(reach, log.lastStableOffset);
 }

@@ -108,7 +108,7 @@ export class CutSteps {
     const { transactionCoordinators, partitions, topicIds } = attempt;
     if (transactionCoordinators === undefined) throw cutFailure('it has received the steps out of order');
     const groups = this.#groupShards().map((shard) => ({ shard, end: shard.replica.leader?.highWatermark ?? 0 }));
-    while (!groups.every(({ shard, end }) => shard.hasApplied(end))) await this.#pause(attempt);
+    while (!groups.every(({ shard, end }) => shard.hasEnded || shard.hasApplied(end))) await this.#pause(attempt);
     const shards = groups.map(({ shard }) => shard).filter(({ fault }) => fault === undefined);
     attempt.notes = {
       transactionCoordinators,
