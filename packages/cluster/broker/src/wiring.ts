@@ -598,6 +598,7 @@ function wireServices(
     quotas: clientQuotas,
     observer,
     link,
+    channels: coordinators.channels,
     storageClient: parts.storageCoordination.coordinator.client,
     cuts: new CutDriver({ requests, observer, link, random: ports.random, channels: coordinators.channels }),
     departures,

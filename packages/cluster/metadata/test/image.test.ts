@@ -1,4 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
+import { PointMark, PointPosition } from '@moldau/proto';
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import {
@@ -13,6 +14,7 @@ import {
   imageToBatches,
   MetadataError,
   MetadataStore,
+  pointRecord,
   topicByName,
   topicConfig,
 } from '../src/index.ts';
@@ -332,6 +334,35 @@ test('metadata: snapshot and store keep each change of the cluster manifest and 
     await saved.save([next.delta], image);
     expect(facts(await new MetadataStore(store).load())).toBe(expected);
     expect(facts(decodeSnapshot(encodeSnapshot(image)))).toBe(expected);
+  }
+});
+
+test('metadata: snapshot, diff and store keep each change of the point of a mirror', async () => {
+  const store = new MemoryStore();
+  const saved = new MetadataStore(store);
+  let image = example();
+  const mark = (partition: number, endOffset = 0) => PointMark.create({ topicId: 'T1', partition, endOffset });
+  const position = (groupId: string) => PointPosition.create({ topicId: 'T1', groupId });
+  await saved.replace(image);
+  for (const change of [
+    { marks: [mark(0), mark(1)] },
+    { number: 1, timeMs: 5, marks: [mark(1, 9)], positions: [position('g'), position('h')] },
+    { number: 2, timeMs: 6 },
+    { removedMarks: [mark(0)], removedPositions: [position('g')] },
+    { isRemoved: true },
+  ]) {
+    const next = step(image, pointRecord({ name: 'dr', peerClusterId: 'p' }, change));
+    expect(diffImages(image, next.image).mirrorPoints).toHaveLength(1);
+    image = next.image;
+    await saved.save([next.delta], image);
+    const whole = new MetadataStore(new MemoryStore());
+    await whole.replace(image);
+    for (const loaded of [
+      await new MetadataStore(store).load(),
+      await whole.read(),
+      decodeSnapshot(encodeSnapshot(image)),
+    ])
+      expect([loaded.offset, diffImages(image, loaded).mirrorPoints]).toEqual([image.offset, []]);
   }
 });
 

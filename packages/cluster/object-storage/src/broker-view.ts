@@ -20,6 +20,8 @@ export interface Partition {
   readonly history: History;
   readonly highWatermark: Offset;
   readonly lastStableOffset: Offset;
+  /** A forced failover of a mirror may remove the records from this offset on, so compaction must not use them. */
+  readonly markedOffset: Offset;
   /** The replica's role. Each leader epoch has a new object, so comparing them by identity detects a change. */
   readonly role: { readonly kind: 'idle' | 'leader' } | { readonly kind: 'follower'; readonly leader: NodeId };
   readonly leaderEpoch: LeaderEpoch;

@@ -2,7 +2,8 @@ import { errorNumber, RequestError, type RpcHandler, type UnaryMethod, unaryHand
 import { MirrorApiService, type MirroredPartition, MirroredResult } from '@moldau/proto';
 import type { Access } from '../access/authorization/access.ts';
 import { leaderInstead } from '../requests/leadership.ts';
-import { alterMirror, alterMirrorPoint, describeMirror } from '../requests/mirrors/mirror-records.ts';
+import { alterMirrorPoint } from '../requests/mirrors/mirror-points.ts';
+import { alterMirror, describeMirror } from '../requests/mirrors/mirror-records.ts';
 import { appendMirrored, describeMirrored, promoteMirrored } from '../requests/mirrors/mirrored-partitions.ts';
 import { describeTakeovers } from '../requests/mirrors/takeovers.ts';
 import { truncateMirrored } from '../requests/mirrors/truncate-mirrored.ts';

@@ -1,6 +1,6 @@
 import { RequestError } from '@moldau/base';
 import type { CleanerLimits, LogDirectory } from '@moldau/log';
-import { allowsLossOffset, brokerDynamicConfig, type ClusterImage } from '@moldau/metadata';
+import { allowsLossOffset, brokerDynamicConfig, type ClusterImage, markedStableOffset } from '@moldau/metadata';
 import type { BrokerParts } from './broker-parts.ts';
 
 /** Share of free space below which retention does not wait for the controller. A full disk would stop all producers. */
@@ -89,12 +89,17 @@ export class DirectoryUpkeep {
   }
 
   #cleanerLimits(): CleanerLimits {
-    const { config, observer } = this.#parts;
+    const { config, observer, registration } = this.#parts;
     const dynamic = brokerDynamicConfig(observer.image, config.nodeId);
     return {
       bytesPerSecondMax: dynamic.cleanerBytesPerSecondMax,
       mapBytesMax: dynamic.cleanerDedupeBytesMax / config.logDirectories.length,
       backoffMs: dynamic.cleanerBackoffMs,
+      // A forced failover may remove the records beyond a mark. Metadata from before this run may lack the mark.
+      endOf: (partition) => {
+        const { offset, mirrorPoints } = observer.image;
+        return offset < (registration.brokerEpoch ?? Infinity) ? 0 : markedStableOffset(mirrorPoints, partition);
+      },
     };
   }
 

@@ -1,4 +1,5 @@
 import type { Crypto } from '@moldau/base';
+import type { BrokerChannels } from '@moldau/coordinators';
 import type { StorageCoordinatorClient } from '@moldau/object-storage';
 import type { AuditLog } from '../access/audit/audit-log.ts';
 import type { Authentication } from '../access/authentication/authentication.ts';
@@ -33,6 +34,7 @@ export interface Services {
   readonly quotas: ClientQuotaManager;
   readonly observer: MetadataObserver;
   readonly link: ControllerLink;
+  readonly channels: BrokerChannels;
   readonly storageClient: StorageCoordinatorClient;
   readonly cuts: CutDriver;
   readonly departures: Departures;

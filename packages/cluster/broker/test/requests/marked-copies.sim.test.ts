@@ -1,4 +1,7 @@
-import { ApiService } from '@moldau/proto';
+import { fetch } from '@moldau/kafka-protocol';
+import { pointRecord } from '@moldau/metadata';
+import { AlterMirrorRequest, ApiService, MirrorApiService, MirrorTransition } from '@moldau/proto';
+import { splitBatches } from '@moldau/records';
 import { expect, test } from 'vitest';
 import { BrokerWorld } from '../support/broker-world.ts';
 import { COPY_CONFIGS, MarkedCopy, pairsOf } from '../support/marked-copy.ts';
@@ -60,6 +63,52 @@ test('marked copy: the mark outlasts a restart and a stop, and ends with the pro
   expect([copy.leaderId, pairsOf(consumer)]).toEqual([2, ['a=1']]);
   await copy.promote();
   expect([pairsOf(consumer), (await copy.alter()).marks]).toEqual([['a=1', 'b=2'], []]);
+});
+
+test('marked copy: a waiting fetch of Kafka ends when the mark moves, at the leader and at a follower', async () => {
+  const { world, copy } = await start();
+  await copy.alter({ firstMarks: [copy.markAt(0)] });
+  await copy.append(['7:a=1', '7:commit', '7:b=2', '7:commit']);
+  await world.run(500);
+  for (const [brokerId, offset] of [
+    [1, 0],
+    [2, 2],
+  ] as const) {
+    const topics = [{ topic: 't', partitions: [{ partition: 0, fetchOffset: offset, partitionMaxBytes: 10_000 }] }];
+    const request = { replicaId: -1, maxWaitMs: 20_000, minBytes: 1, maxBytes: 10_000, isolationLevel: 1, topics };
+    const startMs = world.scheduler.nowMs;
+    const moved = pointRecord({ name: 'dr', peerClusterId: 'peer' }, { marks: [copy.markAt(offset + 2)] });
+    world.client.timers.after(3000, () => world.controller.commit([moved]));
+    const [answer] = (await world.kafka(brokerId).ask(fetch, 11, request)).responses[0]?.partitions ?? [];
+    expect(answer).toMatchObject({ errorCode: 0, highWatermark: 4, lastStableOffset: offset + 2 });
+    expect(splitBatches(answer?.records ?? new Uint8Array())).toHaveLength(2);
+    expect(Math.round((world.scheduler.nowMs - startMs) / 1000)).toBe(3);
+  }
+});
+
+test('marked copy: a first mark is confirmed only when the in-sync replicas know it', async () => {
+  const { world, copy } = await start();
+  const firstMarks = [copy.markAt(0)];
+  world.controller.feedDelayMs = 2500;
+  await expect(copy.alter({ firstMarks })).rejects.toMatchObject({ code: 'REQUEST_TIMED_OUT' });
+  world.controller.feedDelayMs = 0;
+  await world.run(3000);
+  await copy.alter({ firstMarks });
+  expect([1, 2, 3].map((id) => world.broker(id).replica(copy.topicId, 0)?.markedOffset)).toEqual([0, 0, 0]);
+});
+
+test('marked copy: the deletion of its mirror lets the readers pass', async () => {
+  const { world, copy } = await start();
+  await copy.advance({ marks: [copy.markAt(0)] });
+  await copy.append(['7:a=1', '7:commit']);
+  const consumer = copy.subscribe({ readCommitted: true });
+  await world.run(500);
+  expect(pairsOf(consumer)).toEqual([]);
+  const change = { kind: 'transition', value: MirrorTransition.create({ event: 'delete' }) } as const;
+  const request = AlterMirrorRequest.create({ name: 'dr', peerClusterId: 'peer', change });
+  await copy.call(MirrorApiService.alterMirror, request);
+  await world.run(50);
+  expect([pairsOf(consumer), (await copy.alter()).number]).toEqual([['a=1'], 0]);
 });
 
 test('marked copy: a point needs level 19', async () => {

@@ -9,6 +9,6 @@ export { AclWorld, allow, BOOTSTRAP, EVERYTHING } from '../access/permissions/ac
 export { batchOf as rawBatchOf, join, type RecordParts, sized, varint } from './batch-corpus.ts';
 export { BrokerWorld, batchOf, type TestConsumer } from './broker-world.ts';
 export { GroupWorld } from './group-world.ts';
-export { COPY_CONFIGS, MarkedCopy } from './marked-copy.ts';
+export { COPY_CONFIGS, MarkedCopy, pairsOf } from './marked-copy.ts';
 export { EXPIRING, fillers, type Job, QueueWorld } from './queue-world.ts';
 export { ACCEPT, REJECT, RELEASE, RENEW, recordsOf, ShareMember, ShareWorld } from './share-world.ts';

@@ -1,5 +1,13 @@
 import { durationText, type NodeId, type Ports } from '@moldau/base';
-import { balanceConfig, type ClusterDelta, hasReplica, isActive, problemOf } from '@moldau/metadata';
+import {
+  balanceConfig,
+  type ClusterDelta,
+  type ClusterImage,
+  hasReplica,
+  isActive,
+  isSameCluster,
+  problemOf,
+} from '@moldau/metadata';
 import type { ClusterProblem } from '@moldau/proto';
 import type { BalancedCluster } from '../balance/balancer.ts';
 import type { DecisionContext } from '../managers/decision.ts';
@@ -33,7 +41,13 @@ export class ReplicaRepair implements RepairPart {
   /** When a replica last left each broker. All times that this class keeps are those of the monotonic clock. */
   readonly #leftMs = new Map<NodeId, number>();
   #last:
-    | { readonly step: ReplicaStep; readonly inputKey: string; readonly nowMs: number; readonly wakeMs: number }
+    | {
+        readonly step: ReplicaStep;
+        readonly image: ClusterImage;
+        readonly inputKey: string;
+        readonly nowMs: number;
+        readonly wakeMs: number;
+      }
     | undefined;
   #askedMs = 0;
   /** The copies when they last came closer to their end, or were last found stuck. */
@@ -54,9 +68,9 @@ export class ReplicaRepair implements RepairPart {
 
   turn(turn: RepairTurn): readonly ClusterProblem[] {
     const factors = this.#cluster.factors.current(turn.image);
-    const inputKey = `${turn.image.offset} ${turn.mode} ${this.#cluster.space.version} ${[...factors.values()]}`;
+    const inputKey = `${turn.mode} ${this.#cluster.space.version} ${[...factors.values()]}`;
     if (turn.mode === 'off' && !balanceConfig(turn.image).balancesReplicas) this.end();
-    else if (this.#isDue(inputKey)) this.#step({ ...turn, factors }, inputKey);
+    else if (this.#isDue(turn.image, inputKey)) this.#step({ ...turn, factors }, inputKey);
     return [...(this.#last?.step.problems ?? []), ...this.#stuck()];
   }
 
@@ -74,12 +88,13 @@ export class ReplicaRepair implements RepairPart {
     this.#progress = undefined;
   }
 
-  #isDue(inputKey: string): boolean {
+  #isDue(image: ClusterImage, inputKey: string): boolean {
     if (this.#last === undefined) return true;
     const { step, nowMs, wakeMs } = this.#last;
     if (this.#ports.clock.nowMs() - nowMs < step.partitionCount * REST_MS_PER_PARTITION) return false;
+    const isChanged = inputKey !== this.#last.inputKey || !isSameCluster(this.#last.image, image);
     // A batch may have been rejected.
-    return inputKey !== this.#last.inputKey || this.#ports.clock.nowMs() >= wakeMs || step.batches.length > 0;
+    return isChanged || this.#ports.clock.nowMs() >= wakeMs || step.batches.length > 0;
   }
 
   #step(turn: RepairTurn & Pick<StepInput, 'factors'>, inputKey: string): void {
@@ -111,7 +126,7 @@ export class ReplicaRepair implements RepairPart {
       this.#progress = { ...copies, nowMs, isStuck: false };
     // Copies that have fallen behind are compared with that, so the report ends soon after they gain again.
     else if (nowMs - before.nowMs >= STUCK_MS) this.#progress = { ...copies, nowMs, isStuck: true };
-    this.#last = { step, inputKey, nowMs, wakeMs: nowMs + (step.wakeMs - turn.wallMs) };
+    this.#last = { step, image: turn.image, inputKey, nowMs, wakeMs: nowMs + (step.wakeMs - turn.wallMs) };
   }
 
   #stuck(): ClusterProblem[] {

@@ -1,5 +1,5 @@
 import { exponentialBackoffMs, type NodeId, type Ports, RequestError } from '@moldau/base';
-import { type ClusterImage, drainedZones, partitionsToBetterZones, zonesIn } from '@moldau/metadata';
+import { type ClusterImage, drainedZones, isSameCluster, partitionsToBetterZones, zonesIn } from '@moldau/metadata';
 import type { ClusterProblem, PartitionChangeRecord } from '@moldau/proto';
 import type { BalancedCluster } from '../balance/balancer.ts';
 import { electable, partitionChanges } from '../managers/decision.ts';
@@ -26,7 +26,7 @@ export class ZoneDrain implements RepairPart {
   readonly #ports: DrainPorts;
   readonly #node: DrainingNode;
   /** Offset of the last image in which no leader could leave. */
-  #doneOffset = -1;
+  #doneImage: ClusterImage | undefined;
   /** Empty unless this node is active. */
   #drained: readonly string[] = [];
   #isHandingOver = false;
@@ -40,17 +40,17 @@ export class ZoneDrain implements RepairPart {
   /** Reports nothing, because `zone-findings.ts` judges what is committed. */
   turn({ image }: RepairTurn): readonly ClusterProblem[] {
     this.#drained = drainedZones(image);
-    if (this.#drained.length > 0 && image.offset !== this.#doneOffset) this.#moveLeaders(image);
+    if (this.#drained.length > 0 && !isSameCluster(this.#doneImage, image)) this.#moveLeaders(image);
     const isResting = this.#rest !== undefined && this.#ports.clock.nowMs() < this.#rest.untilMs;
     if (!this.#drained.includes(this.#node.zone)) this.#rest = undefined;
-    else if (image.offset === this.#doneOffset && !isResting && !this.#isHandingOver)
+    else if (isSameCluster(this.#doneImage, image) && !isResting && !this.#isHandingOver)
       this.#handOver().catch((error: unknown) => this.#ports.stopProcess(error));
     return [];
   }
 
   end(): void {
     this.#drained = [];
-    this.#doneOffset = -1;
+    this.#doneImage = undefined;
   }
 
   #moveLeaders(image: ClusterImage): void {
@@ -62,7 +62,7 @@ export class ZoneDrain implements RepairPart {
     const changes = movesWithout(unsteadyIds);
     if (changes.length > 0) this.#node.write(partitionChanges(changes), "the leader's zone is drained");
     // Heartbeats become steady without a new image.
-    else if (unsteadyIds.length === 0 || movesWithout([]).length === 0) this.#doneOffset = image.offset;
+    else if (unsteadyIds.length === 0 || movesWithout([]).length === 0) this.#doneImage = image;
   }
 
   async #handOver(): Promise<void> {

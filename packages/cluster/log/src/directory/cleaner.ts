@@ -1,4 +1,4 @@
-import type { Offset, Timer } from '@moldau/base';
+import type { Offset, Timer, TopicPartition } from '@moldau/base';
 import {
   Compaction,
   type CompactionHost,
@@ -21,6 +21,8 @@ export interface CleanerLimits {
   readonly mapBytesMax: number;
   /** Time that the cleaner waits after it has found no log to compact. */
   readonly backoffMs: number;
+  /** Returns the offset from which a compaction of a partition must use no record. Default: no limit. */
+  readonly endOf?: (partition: TopicPartition) => Offset;
 }
 
 /** Figures of a compaction for the metrics. */
@@ -187,7 +189,7 @@ export class Cleaner {
       bytes += log.sizeBytes;
       if (this.#isOver || round.isAwaited || (round.logs.size > 0 && bytes > ROUND_BYTES_MAX)) break;
       // Plan again, since the log may have changed during the earlier compactions.
-      const plan = log.isIn(this.#core) && !this.#held.has(log) ? log.planCompaction() : undefined;
+      const plan = log.isIn(this.#core) && !this.#held.has(log) ? this.#planOf(log, limits) : undefined;
       round.logs.add(log);
       if (plan?.isDue !== true || !(await this.#compact(round, { log, plan }, limits))) cancelled.push(log);
     }
@@ -197,10 +199,15 @@ export class Cleaner {
   }
 
   #plans(): Task[] {
+    const limits = this.#limits?.();
     return [...this.#core.census.compactable].flatMap((log) => {
-      const plan = log.planCompaction();
+      const plan = this.#planOf(log, limits);
       return plan === undefined ? [] : [{ log, plan }];
     });
+  }
+
+  #planOf(log: HostedLog, limits: CleanerLimits | undefined): CompactionPlan | undefined {
+    return log.planCompaction(limits?.endOf?.(log.name) ?? Infinity);
   }
 
   /** Compacts one log. Returns false when the compaction was cancelled. */

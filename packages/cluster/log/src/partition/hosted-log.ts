@@ -92,8 +92,10 @@ export interface HostedLog extends ObservedLog {
   /**
    * Returns what the next compaction would do. Returns undefined when the log does not use compaction, is damaged,
    * closed or moving to another data directory, or when a truncation or a reset has not been applied to its files yet.
+   *
+   * @param endMax the plan ends at or below it
    */
-  planCompaction(): CompactionPlan | undefined;
+  planCompaction(endMax: Offset): CompactionPlan | undefined;
 
   /**
    * Returns the interface through which one compaction reads and changes the log.

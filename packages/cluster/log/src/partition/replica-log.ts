@@ -763,7 +763,7 @@ export class ReplicaLog implements PartitionLog, HostedLog, WrittenLog, CheckedL
     return closingMs(last, compaction);
   }
 
-  planCompaction(): CompactionPlan | undefined {
+  planCompaction(endMax: Offset): CompactionPlan | undefined {
     const { compaction, queues } = this.#config;
     if (this.#damage !== undefined || this.#isClosed) return undefined;
     if (this.#departure !== undefined) return undefined;
@@ -771,7 +771,7 @@ export class ReplicaLog implements PartitionLog, HostedLog, WrittenLog, CheckedL
     // compaction.
     if (this.writer.hasUnappliedTruncation) return undefined;
     const { segments } = this.#segments;
-    const stableEnd = Math.min(this.#stableEnd, this.#compactableEnd ?? Infinity);
+    const stableEnd = Math.min(this.#stableEnd, this.#compactableEnd ?? Infinity, endMax);
     if (queues !== undefined) {
       if (this.bounds !== undefined) return undefined;
       return this.#hold?.plan(segments, { ...queues, expiredEnd: this.retainedFrom(this.#config, stableEnd) });

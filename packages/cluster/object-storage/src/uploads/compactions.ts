@@ -116,10 +116,11 @@ export class Compactions {
     if (compaction === undefined || !led.isReady) return undefined;
     const [remote, nowMs] = [new RemoteLog(cache, led.manifest), log.ageNowMs];
     if (led.compaction === undefined) {
-      const dirtyEnd = await compactionEnd(remote, compaction, { nowMs, ledMs: led.ledMs(ports.clock.nowMs()) });
+      const [ledMs, endMax] = [led.ledMs(ports.clock.nowMs()), led.partition.markedOffset];
+      const dirtyEnd = await compactionEnd(remote, compaction, { nowMs, ledMs, endMax });
       const { areTombstonesDue } = led;
       const end = dirtyEnd ?? (areTombstonesDue ? remote.manifest.compactedEnd : undefined);
-      if (end === undefined) return remote.manifest;
+      if (end === undefined || end > endMax) return remote.manifest;
       if (!hasSameRecords(remote.manifest, led.manifest)) return undefined;
       led.compaction = new RemoteCompaction(ports, remote, end, { ...compaction, areTombstonesDue });
     }

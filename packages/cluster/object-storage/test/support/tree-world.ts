@@ -164,7 +164,7 @@ export class TreeWorld {
     const { nowMs, remote } = this;
     const config = { ...this.config, compaction: this.config.compaction ?? COMPACTION };
     if (this.#compaction === undefined || this.#compaction.isDone) {
-      const end = await compactionEnd(remote, config.compaction, { nowMs, ledMs: nowMs });
+      const end = await compactionEnd(remote, config.compaction, { nowMs, ledMs: nowMs, endMax: Infinity });
       if (end === undefined) return false;
       this.#compaction = new RemoteCompaction(this.ports, remote, end, config.compaction);
     }

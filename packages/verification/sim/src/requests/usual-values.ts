@@ -69,6 +69,11 @@ const BY_NAMES: Readonly<Record<string, Usual>> = {
   // The records of mirrors. Their fences close no topic that a story uses.
   'AlterMirror.name DescribeMirror.name AlterMirror.topics': () => 'fenced',
   'AlterMirror.peerClusterId DescribeMirror.peerClusterId': () => 'peer',
+  'AlterMirrorPoint.name': () => 'fenced',
+  'AlterMirrorPoint.peerClusterId': () => 'peer',
+  'AlterMirrorPoint.number': (_, { random }) => oneOf(random, [1, 2, 3]),
+  'AlterMirrorPoint.stableOffset AlterMirrorPoint.endOffset': (f) => f.offset,
+  'AlterMirrorPoint.releasedTopicIds': () => [],
   'AlterMirror.turn': (_, { random }) => oneOf(random, [0, 1, 2]),
   'AlterMirror.generation': (_, { wallMs }) => Math.floor(wallMs),
 

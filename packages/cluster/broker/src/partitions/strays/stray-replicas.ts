@@ -5,6 +5,7 @@ import {
   CALM_MOVE_MARGIN,
   type ClusterImage,
   hasReplica,
+  isSameCluster,
   partitionOf,
   problemOf,
   repairConfig,
@@ -36,7 +37,7 @@ type Stray = { readonly directory: LogDirectory; readonly path: string; readonly
 export class StrayReplicas {
   readonly #parts: StrayParts;
   readonly #folders = new WeakMap<LogDirectory, readonly StrayFolder[]>();
-  readonly #unassignedLogs = new WeakMap<LogDirectory, { offset: number; logs: readonly PartitionLog[] }>();
+  readonly #unassignedLogs = new WeakMap<LogDirectory, { image: ClusterImage; logs: readonly PartitionLog[] }>();
   readonly #turns = new Semaphore(1);
   #isReviewing = false;
 
@@ -167,12 +168,12 @@ export class StrayReplicas {
   /** Visits the logs only when the metadata has changed, so that idle partitions cost nothing. */
   #unassignedIn(directory: LogDirectory, image: ClusterImage): readonly PartitionLog[] {
     const known = this.#unassignedLogs.get(directory);
-    if (known?.offset === image.offset) return known.logs;
+    if (known !== undefined && isSameCluster(known.image, image)) return known.logs;
     const logs = [...directory.logs()].filter(({ name }) => {
       const state = partitionOf(image, name.topicId, name.partition);
       return state === undefined || !hasReplica(state, this.#parts.nodeId);
     });
-    this.#unassignedLogs.set(directory, { offset: image.offset, logs });
+    this.#unassignedLogs.set(directory, { image, logs });
     return logs;
   }
 }

@@ -1,7 +1,6 @@
 /** Reads and changes the record of a mirror, and confirms its fence (docs/design/mirror.md#state). */
-import { checkCount, type Denial, enforce, errorNumber, RequestError, requiredLevel } from '@moldau/base';
+import { checkCount, type Denial, enforce, errorNumber, RequestError } from '@moldau/base';
 import {
-  allowsMirrorPoints,
   CLUSTER_RESOURCE,
   type ClusterImage,
   closesTopic,
@@ -12,8 +11,6 @@ import {
   mirrorKey,
 } from '@moldau/metadata';
 import {
-  type AlterMirrorPointRequest,
-  type AlterMirrorPointResponse,
   type AlterMirrorRequest,
   AlterMirrorResponse,
   ControllerService,
@@ -75,19 +72,6 @@ export async function alterMirror(
     ...response,
     record: { name, peerClusterId, ...(target && { target }), fence: MirrorFence.create({ generation, state }) },
   };
-}
-
-/** @throws RequestError */
-export async function alterMirrorPoint(
-  services: Services,
-  access: Access,
-  request: AlterMirrorPointRequest,
-): Promise<AlterMirrorPointResponse> {
-  enforce(access.clusterRejection('alterMirror'));
-  // An older controller does not know the method.
-  if (!allowsMirrorPoints(services.requests.image().features))
-    throw new RequestError('UNSUPPORTED_VERSION', `the consistent point of a mirror needs ${requiredLevel(19)}`);
-  return await changeMetadata(services, ControllerService.alterMirrorPoint, request);
 }
 
 /** Answers a target, which reaches its source only by Kafka's protocol. @throws RequestError */

@@ -145,6 +145,7 @@ function settingsOf(old: ClusterImage, { image, hasAuthorizer }: Target, warn: W
             record.value.name,
           )
         );
+      // The restored copies end elsewhere.
       case 'mirrorPoint':
         return false;
       case 'featureLevel': {

@@ -68,7 +68,7 @@ export interface CompactionStep {
 export async function compactionEnd(
   remote: RemoteLog,
   { dirtyRatioMin, lagMsMin, lagMsMax }: CompactionConfig,
-  { nowMs, ledMs }: { readonly nowMs: number; readonly ledMs: number },
+  { nowMs, ledMs, endMax }: { readonly nowMs: number; readonly ledMs: number; readonly endMax: Offset },
 ): Promise<Offset | undefined> {
   const { start, stableEnd, compactedEnd, firstCopyEnd } = remote.manifest;
   const from = Math.max(start, compactedEnd);
@@ -79,7 +79,7 @@ export async function compactionEnd(
       untimedAgeMs(entry, { ledMs, compactedEnd }),
     );
   const young = await remote.firstExtent(from, (entry) => lagMsMin > 0 && ageMs(entry) < lagMsMin);
-  const end = Math.min(stableEnd, young?.base ?? stableEnd);
+  const end = Math.min(stableEnd, young?.base ?? stableEnd, endMax);
   if (from >= end) return undefined;
   const all = (await remote.entriesSplitAt([start, from, end])).filter(({ base }) => base < end);
   const dirty = all.filter((entry) => entry.end > from);

@@ -1,4 +1,4 @@
-import { applyBatch, type ClusterImage, EMPTY_IMAGE } from '@moldau/metadata';
+import { applyBatch, type ClusterImage, EMPTY_IMAGE, pointRecord } from '@moldau/metadata';
 import {
   Acl,
   type ConfigResourceType,
@@ -12,6 +12,7 @@ import {
 } from '@moldau/proto';
 import { SKIPPED_RECORDS } from '@moldau/settings';
 import { describe, expect, test } from 'vitest';
+import { isSameContent, pointContent } from '../../../src/backups/points/point-content.ts';
 import { planRestore } from '../../../src/backups/restore/restore-plan.ts';
 import { NEW_MANIFEST } from '../../../src/formats/partition-manifest.ts';
 import { withTruncation } from '../../../src/uploads/tree/truncation.ts';
@@ -81,6 +82,14 @@ describe('plan of a restore', () => {
       named: [],
       topics: [{ topicId: 't', replicationFactor: 3 }, { name: '__consumer_offsets' }],
     });
+  });
+
+  test('the point of a mirror is no content of a restore point, and is not restored', () => {
+    const point = (number: number) => pointRecord({ name: 'dr', peerClusterId: 'p' }, { number }).record;
+    const answers = { isLenient: false, partitions: [], unmarked: new Set<string>(), absent: new Set<number>() };
+    const contentOf = (image: ClusterImage) => pointContent({ before: image, image, after: image }, answers);
+    expect(isSameContent(contentOf(imageOf([point(1)])), contentOf(imageOf([point(2)])))).toBe(true);
+    expect(plan([point(1)])).toMatchObject({ settings: [], named: [] });
   });
 
   test('preferred zones come back only where they exist, and a drain never does', () => {
