@@ -15,7 +15,7 @@ test('cuts: what a caller may not see is left out, without an audit event', asyn
   const value = utf8Encode('v');
   await world.settle(producer.transaction((open) => Promise.all(topics.map((to) => open.send(to, { value })))));
   for (const group of ['shown', 'secret']) {
-    const consumer = client.consumer({ group, topics, from: 'earliest', autoCommit: false });
+    const consumer = client.consumer({ group, topics, autoCommit: false });
     await world.settle(consumer[Symbol.asyncIterator]().next());
     const offsets = topics.map((topic) => ({ topic, partition: 0, offset: 1n }));
     await world.settle(producer.transaction((open) => open.commitOffsets(consumer, offsets)));

@@ -118,7 +118,7 @@ export class CutWorld extends BrokerWorld {
   /** Returns a function that commits or aborts the next transaction of a producer, whose group has the same name. */
   async writer(name: string): Promise<(outcome?: 'commit' | 'abort') => Promise<void>> {
     const producer = this.user.producer({ transactionalId: name });
-    const consumer = this.user.consumer({ group: name, topics: ['in'], from: 'earliest', autoCommit: false });
+    const consumer = this.user.consumer({ group: name, topics: ['in'], autoCommit: false });
     await this.settle(consumer[Symbol.asyncIterator]().next());
     const refusal = new Error('the test aborts');
     let count = 0;
