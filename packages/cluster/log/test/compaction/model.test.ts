@@ -254,7 +254,7 @@ class Run {
 
   /** Compacts everything again. That must change nothing, apart from joining segments. */
   async #checkSecond(): Promise<void> {
-    const [ports, plan] = [this.#world.running, hosted(this.#log).planCompaction()];
+    const [ports, plan] = [this.#world.running, hosted(this.#log).planCompaction(Infinity)];
     if (ports === undefined || plan === undefined || this.#log.compactedEnd !== plan.end) return;
     // After a truncation, the compacted part may end within the last segment.
     const [, ...later] = hosted(this.#log).segmentFacts();
