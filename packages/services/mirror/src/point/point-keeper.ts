@@ -20,8 +20,8 @@ import { takeCut } from './take-cut.ts';
 
 /** A mirror without marks looks this often whether another copier has set some, or whether the clusters allow them now. */
 const LOOK_AGAIN_MS = 5_000;
-/** Time after which failures count as a problem. Shorter ones are a change of leaders. */
-const PROBLEM_AFTER_MS = 5_000;
+/** Time after which failures count as a problem. Shorter ones are a change of leaders, or the rest after a long hold. */
+const PROBLEM_AFTER_MS = 10_000;
 /** The source's broker may be frozen, and replaced by now. */
 const CUT_MS = 3_000;
 const BACKOFF_MS = 1_000;
