@@ -9,7 +9,7 @@ import {
 import { MoldauError } from '@moldau/client';
 import { delay, partsOf } from '@moldau/client/parts';
 import type { AppendMirroredRequest, MirroredResult } from '@moldau/proto';
-import { type BatchHeader, batchEndOffset, batchPlaceAt, isTransactional, splitBatches } from '@moldau/records';
+import { type BatchHeader, batchEndOffset, batchPlaceAt, splitBatches } from '@moldau/records';
 import { type BatchReader, type Subscription, unreadableText } from '../cluster/batch-reader.ts';
 import { type Call, type Clusters, failureOf } from '../cluster/call.ts';
 import { appendMirrored, type CopyPartition, type Purges } from '../cluster/mirror-calls.ts';
@@ -18,6 +18,7 @@ import { followedStart, keepsRecords } from '../history/kept-records.ts';
 import type { RepairContext } from '../history/repair.ts';
 import { epochBefore } from '../history/source-epochs.ts';
 import type { PointKeeper } from '../point/point-keeper.ts';
+import { isOfTransaction } from '../point/point-plan.ts';
 import { type CopiedTopic, CopyHistory } from './copy-history.ts';
 import type { Throttle } from './throttle.ts';
 
@@ -174,7 +175,7 @@ export class PartitionCopier {
     { endOffset, logStartOffset }: MirroredResult,
     headers: readonly BatchHeader[],
   ): Promise<void> {
-    const offset = headers.find((it) => isTransactional(it) && it.baseOffset >= endOffset)?.baseOffset;
+    const offset = headers.find((it) => isOfTransaction(it) && it.baseOffset >= endOffset)?.baseOffset;
     if (offset === undefined) return;
     const { topicId, partition } = this.#at;
     const mark = { topicId, partition, startOffset: logStartOffset, stableOffset: offset, endOffset: offset };

@@ -6,6 +6,7 @@ import { matchesPattern, movesAll } from '@moldau/metadata';
 import { FailoverPoint, type MirrorMove, type MirrorProgress } from '@moldau/proto';
 import { type Call, failureOf, mapConcurrently } from '../cluster/call.ts';
 import { type CopyPartition, describeMirrored, truncateMirrored } from '../cluster/mirror-calls.ts';
+import { readRange } from '../cluster/read-range.ts';
 import { type ConfiguredTopic, configOf, inSource, partitionsOf } from '../cluster/topics.ts';
 import { finalEnds, stopTopics } from './promotion.ts';
 import { lowerPositions } from '../history/repair.ts';
@@ -16,7 +17,7 @@ import type { Runner } from '../link/move.ts';
 import { commitMarked, offsetsOf } from '../sync/groups/group-commits.ts';
 import { positionGuard } from '../sync/rounds/guarded-call.ts';
 import { readPoint, type StoredPoint } from '../point/point-calls.ts';
-import { markKey } from '../point/point-plan.ts';
+import { isOfTransaction, markKey } from '../point/point-plan.ts';
 
 type Outcome = Pick<FailoverPoint, 'cutMs' | 'savedTopic'>;
 
@@ -47,7 +48,7 @@ export class CutBack {
     return point.number === 0 || point.marks.length === 0 ? undefined : new CutBack(point, store.progress(name));
   }
 
-  /** Returns where a partition with this end is cut. */
+  /** Returns the least that a partition with this end keeps. */
   endOf(at: CopyPartition, end: Offset): Offset {
     return Math.min(end, this.#marks.get(markKey(at))?.endOffset ?? end);
   }
@@ -80,9 +81,13 @@ export class CutBack {
     const { endOffset, logStartOffset } = await describeMirrored(target, at, call);
     if (logStartOffset > mark.endOffset)
       note(`${partitionKey(at)} has lost the records of the consistent point: they were deleted while it stood still`);
-    const offset = Math.max(mark.endOffset, logStartOffset);
-    if (offset >= endOffset) return [];
-    return [await tailFrom(target, { at, offset, endOffset }, () => Promise.resolve(mark.stableOffset), call)];
+    // Records before the next batch of a transaction split none, and stay like those of other topics.
+    for await (const batches of readRange(target, at, { start: Math.max(mark.endOffset, logStartOffset), end: endOffset }, call)) {
+      const offset = batches.find(({ header }) => isOfTransaction(header))?.header.baseOffset;
+      if (offset !== undefined)
+        return [await tailFrom(target, { at, offset, endOffset }, () => Promise.resolve(mark.stableOffset), call)];
+    }
+    return [];
   }
 
   /** The copier's rounds keep these offsets at or behind the point. A transaction needs them exactly. */

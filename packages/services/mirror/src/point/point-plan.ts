@@ -2,6 +2,7 @@
 import type { Offset } from '@moldau/base';
 import { partitionKey } from '@moldau/client/parts';
 import type { Cut, PointMark, PointPosition } from '@moldau/proto';
+import { type BatchHeader, isProducerReset, isTransactional } from '@moldau/records';
 import type { Topic } from '../cluster/topics.ts';
 
 /** A cut with all that the copies must reach. Its topic ids are those of the source. */
@@ -93,6 +94,11 @@ export function contentOf(cut: AskedCut, { followed }: Copies): PointContent {
 /** Keeps the oldest cut and the newest, so that the point advances at any lag. */
 export function thinned<T>(cuts: readonly T[]): T[] {
   return cuts.filter((_, index) => index % 2 === 0 || index === cuts.length - 1);
+}
+
+/** The producer reset of a failover is a marker too, and is in every topic that has moved. */
+export function isOfTransaction(header: BatchHeader): boolean {
+  return isTransactional(header) && !isProducerReset(header);
 }
 
 export function markKey({ topicId, partition }: Pick<PointMark, 'topicId' | 'partition'>): string {

@@ -71,7 +71,7 @@ async function mirrored(world: MirrorWorld, configs: Record<string, string> = {}
   const stall = async (): Promise<void> => {
     await world.west.admin.alterConfigs([{ type: 'topic', name: 'b', setting: 'mirror.state', value: 'stopped' }]);
     await commit('second');
-    await world.expectEqual('a');
+    await world.untilCopied('a');
     await world.sleep(1_000);
   };
   return { copier, commit, stall };
@@ -108,13 +108,27 @@ test('consistent point: what is copied beyond it is hidden, saved and reported, 
     await world.until('the old source follows', async () => String(await east.read('a')).endsWith('own'));
   }));
 
+test('consistent point: records before the next transaction stay', () =>
+  MirrorWorld.run({}, async (world) => {
+    const { stall, commit } = await mirrored(world);
+    await world.west.admin.alterConfigs([{ type: 'topic', name: 'b', setting: 'mirror.state', value: 'stopped' }]);
+    await commit('uncopied', ['b']);
+    await world.east.send('a', ['before']);
+    await stall();
+    await world.east.send('a', ['after']);
+    await world.untilCopied('a');
+    await world.failOver(true);
+    expect(await world.west.read('a')).toEqual(['0 first', '2 before']);
+    expect(await world.west.read('__failback.1.a')).toEqual(['3 second', '5 after']);
+  }));
+
 test('consistent point: a drill reports the ends of the point', () =>
   MirrorWorld.run({}, async (world) => {
     const { commit } = await mirrored(world);
     await world.sleep(1_000);
     await world.east.admin.createTopics([{ name: 'new', partitions: 1 }]);
     await commit('second', ['a', 'new']);
-    await world.expectEqual('a');
+    await world.untilCopied('a');
     const { points } = await drill(world.clusters(), LINK, CALL);
     expect(points[0]).toMatchObject({ topic: 'a', endOffset: 2 });
     await world.until('the new topic has joined', async () => (await world.west.read('a')).length === 2);
@@ -153,7 +167,7 @@ test('consistent point: a deleted original holds up nothing, and its copy can be
   MirrorWorld.run({}, async (world) => {
     const { commit } = await mirrored(world);
     await commit('second');
-    await world.expectEqual('b');
+    await world.untilCopied('b');
     await world.east.admin.deleteTopics(['b']);
     await commit('third', ['a']);
     await world.until('the point goes on', async () => (await world.west.read('a')).length === 3);

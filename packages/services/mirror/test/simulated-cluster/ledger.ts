@@ -53,10 +53,9 @@ export async function age(world: MirrorWorld, site = world.east, rounds = 10): P
 }
 
 export function caughtUp(world: MirrorWorld): Promise<void> {
-  return world.until(
-    'the ends are equal',
-    async () => (await world.east.range('t'))[1] === (await world.west.range('t'))[1],
-  );
+  const endsOf = async (site: Site): Promise<string> =>
+    `${(await site.range('t'))[1]} ${(await site.range('t', 0, 'read-committed'))[1]}`;
+  return world.until('the ends are equal', async () => (await endsOf(world.east)) === (await endsOf(world.west)));
 }
 
 /** Makes the east, which has two brokers, lose what is written meanwhile by an unclean election. */

@@ -13,6 +13,8 @@ import { Copier, createLink, describeLinks, failOver, type LinkStatus, type NewL
 export const CALL = { timeoutMs: 20_000 };
 export const LINK = 'dr';
 
+type Isolation = 'read-committed' | 'read-uncommitted';
+
 export interface WorldOptions {
   readonly seed?: number;
   readonly brokers?: number;
@@ -112,10 +114,10 @@ export class Site {
     for (const value of values) await producer.send(topic, { key: value, value, partition });
   }
 
-  async range(topic: string, partition = 0): Promise<number[]> {
+  async range(topic: string, partition = 0, isolation: Isolation = 'read-uncommitted'): Promise<number[]> {
     const queries = [-2, -1].map((timestamp) => ({ topic, partition, timestamp }));
     await partsOf(this.client).metadata.ask([topic]);
-    const found = await listOffsets(partsOf(this.client), queries, { ...CALL, isolation: 'read-uncommitted' });
+    const found = await listOffsets(partsOf(this.client), queries, { ...CALL, isolation });
     return found.map(({ offset }) => offset);
   }
 
@@ -269,8 +271,14 @@ export class MirrorWorld {
     return (await this.status()).problems.map(({ topic, message }) => `${topic}: ${message}`).join('\n');
   }
 
-  /** Waits until both sites have the same offsets, then compares the bytes. */
+  /** Waits until readers of both sites get the same offsets, then compares the bytes. */
   async expectEqual(topic: string, partition = 0): Promise<void> {
+    await this.untilCopied(topic, partition);
+    await this.untilCopied(topic, partition, 'read-committed');
+    expect(await this.west.batches(topic, partition)).toEqual(await this.east.batches(topic, partition));
+  }
+
+  async untilCopied(topic: string, partition = 0, isolation?: Isolation): Promise<void> {
     const sites = [this.east, this.west];
     await this.until(`${topic}/${partition} is copied`, async () => {
       const counts = await Promise.all(
@@ -280,10 +288,9 @@ export class MirrorWorld {
         ),
       );
       if (counts.some((count) => count <= partition)) return false;
-      const [east, west] = await Promise.all(sites.map((site) => site.range(topic, partition)));
+      const [east, west] = await Promise.all(sites.map((site) => site.range(topic, partition, isolation)));
       return String(east) === String(west);
     });
-    expect(await this.west.batches(topic, partition)).toEqual(await this.east.batches(topic, partition));
   }
 
   cut(host: string, site: Site): void {

@@ -1,6 +1,6 @@
 /** What mirrors have stored below level 18 of `metadata.version`. */
 import { present } from '@moldau/base';
-import { type FailoverPoint, MirrorLink } from '@moldau/proto';
+import { FailoverPoint, MirrorLink } from '@moldau/proto';
 import { announceTakeover } from '../../src/failover/takeover.ts';
 import { LinkStore } from '../../src/link/link-store.ts';
 import { CALL, LINK, type MirrorWorld, type Site } from './mirror-world.ts';
@@ -23,7 +23,9 @@ export async function storeOldLink(
     const sourceTopicId = await idOf(east, name);
     const copy = { 'mirror.state': 'mirroring', 'mirror.link': LINK, 'mirror.source.topic.id': sourceTopicId };
     await west.admin.createTopics([{ name, partitions: 1, configs: hasMoved ? {} : copy }]);
-    if (hasMoved) failoverPoints.push({ topic: name, topicId: await idOf(west, name), sourceTopicId, endOffsets: [0] });
+    if (hasMoved) 
+      failoverPoints.push(
+ FailoverPoint.create({ topic: name, topicId: await idOf(west, name), sourceTopicId, endOffsets: [0] }));
   }
   const source = { sourceAddresses: east.kafka, sourceClusterId: (await east.admin.describeCluster()).clusterId };
   const generation = state === 'active' ? 0 : 7;
