@@ -449,20 +449,24 @@ export interface CutStepRequest {
   /** Both only for a preparation and a check. */
   readonly metadataOffset: number;
   readonly topicIds: readonly string[];
+  /** Only for a hold: the time after which it ends by itself, and the cut fails. */
+  readonly holdMs: number;
 }
 export const CutStepRequest: MessageCodec<CutStepRequest> = messageCodec<CutStepRequest>({
-  empty: () => ({ attempt: '', step: cutStepCodec.empty, metadataOffset: 0, topicIds: [] }),
+  empty: () => ({ attempt: '', step: cutStepCodec.empty, metadataOffset: 0, topicIds: [], holdMs: 0 }),
   write(w, m) {
     if (m.attempt !== '') w.uint32(10).string(m.attempt);
     if (m.step !== cutStepCodec.empty) w.uint32(16).int32(cutStepCodec.number(m.step));
     if (m.metadataOffset !== 0) int64Write(w.uint32(24), m.metadataOffset);
     for (const item of m.topicIds) w.uint32(34).string(item);
+    if (m.holdMs !== 0) w.uint32(40).int32(m.holdMs);
   },
   read(r, end) {
     let attempt: string = '';
     let step: CutStep = cutStepCodec.empty;
     let metadataOffset: number = 0;
     const topicIds: string[] = [];
+    let holdMs: number = 0;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -478,11 +482,14 @@ export const CutStepRequest: MessageCodec<CutStepRequest> = messageCodec<CutStep
         case 34:
           topicIds.push(r.string());
           break;
+        case 40:
+          holdMs = r.int32();
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { attempt, step, metadataOffset, topicIds };
+    return { attempt, step, metadataOffset, topicIds, holdMs };
   },
 });
 

@@ -8,16 +8,16 @@ import { type Call, failureOf, mapConcurrently } from '../cluster/call.ts';
 import { type CopyPartition, describeMirrored, truncateMirrored } from '../cluster/mirror-calls.ts';
 import { readRange } from '../cluster/read-range.ts';
 import { type ConfiguredTopic, configOf, inSource, partitionsOf } from '../cluster/topics.ts';
-import { finalEnds, stopTopics } from './promotion.ts';
 import { lowerPositions } from '../history/repair.ts';
 import { listSavedTopics, saveTails } from '../history/saved-topics.ts';
 import { type Tail, tailFrom } from '../history/tails.ts';
 import { abortUndecided } from '../history/undecided-transactions.ts';
 import type { Runner } from '../link/move.ts';
-import { commitMarked, offsetsOf } from '../sync/groups/group-commits.ts';
-import { positionGuard } from '../sync/rounds/guarded-call.ts';
 import { readPoint, type StoredPoint } from '../point/point-calls.ts';
 import { isOfTransaction, markKey } from '../point/point-plan.ts';
+import { commitMarked, offsetsOf } from '../sync/groups/group-commits.ts';
+import { positionGuard } from '../sync/rounds/guarded-call.ts';
+import { finalEnds, stopTopics } from './promotion.ts';
 
 type Outcome = Pick<FailoverPoint, 'cutMs' | 'savedTopic'>;
 
@@ -82,7 +82,12 @@ export class CutBack {
     if (logStartOffset > mark.endOffset)
       note(`${partitionKey(at)} has lost the records of the consistent point: they were deleted while it stood still`);
     // Records before the next batch of a transaction split none, and stay like those of other topics.
-    for await (const batches of readRange(target, at, { start: Math.max(mark.endOffset, logStartOffset), end: endOffset }, call)) {
+    for await (const batches of readRange(
+      target,
+      at,
+      { start: Math.max(mark.endOffset, logStartOffset), end: endOffset },
+      call,
+    )) {
       const offset = batches.find(({ header }) => isOfTransaction(header))?.header.baseOffset;
       if (offset !== undefined)
         return [await tailFrom(target, { at, offset, endOffset }, () => Promise.resolve(mark.stableOffset), call)];

@@ -31,7 +31,10 @@ export interface Losses {
  */
 export async function findLosses(
   { source, target, name, store }: StoredLink & { readonly source: Client | undefined; readonly target: Client },
-  { points, answered }: { points: readonly Omit<FailoverPoint, 'cutMs' | 'savedTopic'>[]; answered: ReadonlySet<string> },
+  {
+    points,
+    answered,
+  }: { points: readonly Omit<FailoverPoint, 'cutMs' | 'savedTopic'>[]; answered: ReadonlySet<string> },
   call: Call,
 ): Promise<Losses> {
   const offsets = new Map<string, Offset>();

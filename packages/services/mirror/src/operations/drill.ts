@@ -7,10 +7,10 @@ import { appendMirrored, type CopyPartition, describeMirrored } from '../cluster
 import { readRange } from '../cluster/read-range.ts';
 import { inSource, listCopies, listTopics, partitionsOf, type Topic } from '../cluster/topics.ts';
 import { type RecoveryPoint, recoveryPoints } from '../compare/recovery-points.ts';
+import { CutBack } from '../failover/cut-back.ts';
 import { finalEnds, promoteTopic, stopTopics } from '../failover/promotion.ts';
 import { LinkStore } from '../link/link-store.ts';
 import { overtakenError } from '../link/mirror-control.ts';
-import { CutBack } from '../failover/cut-back.ts';
 import { copyConfigs } from '../sync/topics/topic-plan.ts';
 import { statusOf } from './status.ts';
 

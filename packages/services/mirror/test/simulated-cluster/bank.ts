@@ -51,7 +51,12 @@ export class Bank {
   async #book(client: Client): Promise<void> {
     await using producer = client.producer({ transactionalId: 'clerk', transactionTimeoutMs: 5_000, value: string() });
     const group = { group: 'clerk', topics: ['orders'], from: 'earliest', sessionTimeoutMs: 6_000 } as const;
-    await using consumer = client.consumer({ ...group, heartbeatIntervalMs: 1_000, autoCommit: false, value: string() });
+    await using consumer = client.consumer({
+      ...group,
+      heartbeatIntervalMs: 1_000,
+      autoCommit: false,
+      value: string(),
+    });
     await consumer.run(
       async ({ value, partition }, transaction) => void (await transaction.send('booked', { value, partition })),
       { delivery: 'exactly-once', producer, retries: 3 },
@@ -61,7 +66,10 @@ export class Bank {
 
 /** Returns the committed values of a topic, sorted. */
 export async function committedIn(site: Site, topic: string, partitions = PARTITIONS): Promise<string[]> {
-  const assignments = Array.from({ length: partitions }, (_, partition) => ({ topic, partition, from: 'earliest' }) as const);
+  const assignments = Array.from(
+    { length: partitions },
+    (_, partition) => ({ topic, partition, from: 'earliest' }) as const,
+  );
   await using consumer = site.client.consumer({ assignments, until: 'end', value: string() });
   const read: string[] = [];
   await consumer.run(({ value }) => void read.push(String(value)));

@@ -102,7 +102,11 @@ test('consistent point: what is copied beyond it is hidden, saved and reported, 
     expect((await west.read('a')).at(-1)).toMatch(/own/);
 
     const back = world.clusters(west, east);
-    const saved = await failBack(back, await planFailback(back, { name: LINK, sourceAddresses: west.kafka, sourceProfile: '' }, CALL), CALL);
+    const saved = await failBack(
+      back,
+      await planFailback(back, { name: LINK, sourceAddresses: west.kafka, sourceProfile: '' }, CALL),
+      CALL,
+    );
     expect(saved).toMatchObject([{ records: 1 }, { records: 1 }]);
     world.copier('back', west, east);
     await world.until('the old source follows', async () => String(await east.read('a')).endsWith('own'));

@@ -23,9 +23,10 @@ export async function storeOldLink(
     const sourceTopicId = await idOf(east, name);
     const copy = { 'mirror.state': 'mirroring', 'mirror.link': LINK, 'mirror.source.topic.id': sourceTopicId };
     await west.admin.createTopics([{ name, partitions: 1, configs: hasMoved ? {} : copy }]);
-    if (hasMoved) 
+    if (hasMoved)
       failoverPoints.push(
- FailoverPoint.create({ topic: name, topicId: await idOf(west, name), sourceTopicId, endOffsets: [0] }));
+        FailoverPoint.create({ topic: name, topicId: await idOf(west, name), sourceTopicId, endOffsets: [0] }),
+      );
   }
   const source = { sourceAddresses: east.kafka, sourceClusterId: (await east.admin.describeCluster()).clusterId };
   const generation = state === 'active' ? 0 : 7;

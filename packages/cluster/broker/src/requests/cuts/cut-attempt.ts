@@ -12,7 +12,7 @@ import { APPLY_WAIT_MS, askController, type ControllerAccess } from '../../contr
 import type { RequestContext } from '../request-context.ts';
 import { coordinatorTopics, isEmpty, type Noted, notedOf, type Selection } from './cut-content.ts';
 import { cutFailure, MissingMarker } from './cut-failure.ts';
-import { HOLD_MS_MAX, PREPARATION_WAIT_MS } from './cut-steps.ts';
+import { PREPARATION_WAIT_MS } from './cut-steps.ts';
 
 /** It exceeds the waits of a broker. */
 const CALL_TIMEOUT_MS = 3 * PREPARATION_WAIT_MS;
@@ -33,6 +33,8 @@ export interface ConfirmedNotes {
 export class CutAttempt {
   /** Before this time, one of the brokers would refuse another hold. */
   restEndMs: number = Number.NEGATIVE_INFINITY;
+  /** How long commits were held; undefined if the attempt did not come that far. */
+  heldMs: number | undefined;
   readonly #parts: CutParts;
   readonly #image: ClusterImage;
   readonly #id: string;
@@ -49,14 +51,13 @@ export class CutAttempt {
   }
 
   /** @throws RequestError or MissingMarker */
-  async cut(): Promise<ConfirmedNotes> {
+  async cut(holdMs: number): Promise<ConfirmedNotes> {
     if (this.#selections.every(isEmpty)) return await this.#confirmed([]);
     const brokers = this.#leadersWith(coordinatorTopics(this.#image));
     const prepared = await this.#all(brokers, { step: 'prepare', ...this.#subject }, CALL_TIMEOUT_MS);
     if (prepared.some(({ restMs }) => restMs > 0)) throw cutFailure('commits have just waited for another cut');
     try {
-      await this.#all(brokers, { step: 'hold' }, HOLD_MS_MAX);
-      await this.#all(brokers, { step: 'mark' }, HOLD_MS_MAX);
+      await this.#holdAndMark(brokers, holdMs);
     } catch (error) {
       await this.#release(brokers);
       throw error;
@@ -72,6 +73,17 @@ export class CutAttempt {
   async check(): Promise<ConfirmedNotes> {
     const request = { step: 'check', ...this.#subject } as const;
     return await this.#confirmed(await this.#all(this.#leadersWith([]), request, CALL_TIMEOUT_MS));
+  }
+
+  async #holdAndMark(brokers: readonly NodeId[], holdMs: number): Promise<void> {
+    const { clock } = this.#parts.requests;
+    const beganMs = clock.nowMs();
+    try {
+      await this.#all(brokers, { step: 'hold', holdMs }, holdMs);
+      await this.#all(brokers, { step: 'mark' }, holdMs);
+    } finally {
+      this.heldMs = clock.nowMs() - beganMs;
+    }
   }
 
   /** Waits for all answers, since each tells of a rest. A broker that the call does not reach ends its hold by itself. */
@@ -91,7 +103,7 @@ export class CutAttempt {
   async #confirmed(answers: readonly CutStepResponse[]): Promise<ConfirmedNotes> {
     const notes = answers.map((answer): CutNotes => {
       if (answer.notes !== undefined) return answer.notes;
-      throw cutFailure(`the brokers have needed more than the ${HOLD_MS_MAX} ms for which commits may wait`);
+      throw cutFailure('the brokers have needed longer than commits may wait');
     });
     const parts = this.#parts;
     try {

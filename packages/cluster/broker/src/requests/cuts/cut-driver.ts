@@ -9,6 +9,7 @@ import type { Access } from '../../access/authorization/access.ts';
 import { CutAttempt, type CutParts } from './cut-attempt.ts';
 import { type CutCaller, checkLeaders, coordinatorTopics, cutOf, type Selection, selectionOf } from './cut-content.ts';
 import { cutFailure, MissingMarker } from './cut-failure.ts';
+import { HOLD_MS_MAX } from './cut-steps.ts';
 
 /** Requests that wait for a cut or a check. A copier has one of each. */
 const CALLERS_MAX = 128;
@@ -16,6 +17,10 @@ const CALLERS_MAX = 128;
 const ITEMS_MAX = 40_000;
 /** The least time between two attempts. One with a short hold or with none still costs the brokers some work. */
 const PAUSE_MS_MIN = 100;
+
+/** A hold may last some times as long as the last one. So a slow cluster gets cuts, and a fast one waits little for a dead broker. */
+const HOLD_FACTOR = 4;
+const HOLD_MS_MIN = 250;
 
 interface Waiter extends CutCaller {
   readonly answer: PromiseWithResolvers<Cut>;
@@ -27,6 +32,7 @@ export class CutDriver {
   readonly #waiting: Waiter[] = [];
   #callers = 0;
   #isDriving = false;
+  #holdMs = HOLD_MS_MIN;
   #nextAttemptMs = Number.NEGATIVE_INFINITY;
 
   constructor(parts: CutParts) {
@@ -92,7 +98,7 @@ export class CutDriver {
     if (selections.size === 0) return Number.NEGATIVE_INFINITY;
     const attempt = new CutAttempt(this.#parts, before, [...selections.values()]);
     try {
-      const { image, noted } = await attempt.cut();
+      const { image, noted } = await attempt.cut(this.#holdMs);
       for (const waiter of selections.keys())
         orReject(waiter, () => waiter.answer.resolve(cutOf(image, noted, waiter)));
     } catch (error) {
@@ -100,6 +106,8 @@ export class CutDriver {
       for (const { access, answer } of selections.keys())
         answer.reject(error instanceof MissingMarker ? error.shownTo(access) : error);
     }
+    if (attempt.heldMs !== undefined)
+      this.#holdMs = Math.min(Math.max(Math.ceil(HOLD_FACTOR * attempt.heldMs), HOLD_MS_MIN), HOLD_MS_MAX);
     return attempt.restEndMs;
   }
 

@@ -7,8 +7,7 @@ import type { Services } from '../services.ts';
 import { cutFailure } from './cut-failure.ts';
 import { marksOf, type PartitionToMark, partitionsToMark } from './cut-marks.ts';
 
-/** After this time a hold ends by itself, and the cut fails. */
-export const HOLD_MS_MAX = 250;
+export const HOLD_MS_MAX = 2000;
 /**
  * A broker begins no hold for this many times the length of its last one. So commits wait for under 4 % of the time,
  * whoever drives the cuts and however often.
@@ -22,7 +21,7 @@ interface Attempt {
   readonly id: string;
   readonly partitions: readonly PartitionToMark[];
   readonly topicIds: ReadonlyMap<string, TopicId>;
-  hold?: { readonly holder: Holder; readonly beganMs: number; readonly expiry: Timer };
+  hold?: { readonly holder: Holder; readonly beganMs: number; readonly limitMs: number; readonly expiry: Timer };
   /** Set when all their commits have their markers. */
   transactionCoordinators?: readonly CutCoordinator[];
   notes?: CutNotes;
@@ -56,7 +55,7 @@ export class CutSteps {
       case 'prepare':
         return await this.#prepare(request);
       case 'hold':
-        return await this.#hold(this.#current(request.attempt));
+        return await this.#hold(this.#current(request.attempt), Math.min(Math.max(request.holdMs, 1), HOLD_MS_MAX));
       case 'mark':
         return await this.#mark(this.#current(request.attempt));
       case 'release':
@@ -89,17 +88,18 @@ export class CutSteps {
     return { unmarkedTopic: await this.#awaitMarkers(attempt, commits, PREPARATION_WAIT_MS) };
   }
 
-  async #hold(attempt: Attempt): Promise<Answer> {
+  async #hold(attempt: Attempt, limitMs: number): Promise<Answer> {
     const { clock, timers } = this.#services.requests;
     const { hold, shards } = this.#coordinators.transactions;
     attempt.hold ??= {
       beganMs: clock.nowMs(),
-      expiry: timers.after(HOLD_MS_MAX, () => this.#end()),
-      holder: hold.begin(HOLD_MS_MAX),
+      limitMs,
+      expiry: timers.after(limitMs, () => this.#end()),
+      holder: hold.begin(limitMs),
     };
     const commits = new DecidedCommits(shards);
     // The rest of the time is for the other steps.
-    const unmarkedTopic = await this.#awaitMarkers(attempt, commits, HOLD_MS_MAX * 0.8);
+    const unmarkedTopic = await this.#awaitMarkers(attempt, commits, limitMs * 0.8);
     if (unmarkedTopic === '') attempt.transactionCoordinators = commits.coordinators;
     return { unmarkedTopic };
   }
@@ -136,7 +136,7 @@ export class CutSteps {
     hold.holder.end();
     const nowMs = this.#services.requests.clock.nowMs();
     // A longer time means that this broker was frozen, and would not have committed anyway.
-    this.#restEndMs = nowMs + REST_FACTOR * Math.min(nowMs - hold.beganMs, HOLD_MS_MAX);
+    this.#restEndMs = nowMs + REST_FACTOR * Math.min(nowMs - hold.beganMs, hold.limitMs);
   }
 
   get #restMs(): number {
@@ -175,6 +175,6 @@ export class CutSteps {
 
   #current(id: string): Attempt {
     if (this.#attempt?.id === id) return this.#attempt;
-    throw cutFailure(`it has given up the attempt, because commits may wait for only ${HOLD_MS_MAX} ms`);
+    throw cutFailure('it has given up the attempt, because commits had waited too long');
   }
 }

@@ -160,6 +160,14 @@ test('cuts: commits go on after 250 ms if the driver dies, and the next driver l
   expect(present(world.holds.at(-1), 'a hold').beganMs).toBeGreaterThan(beganMs + 25 * 250);
 });
 
+test('cuts: brokers that always need longer get a longer hold', async () => {
+  const { world } = await afterCommit('slow');
+  world.delay('hold', 600);
+  expect(await world.ask()).toMatch(/^retriable/);
+  await world.run(7000);
+  expect(offsetsIn(await world.cut())).toEqual(['x 1']);
+});
+
 test.for(['mark', 'release'] as const)('cuts: fail if a hold has ended by itself before the step %s', async (step) => {
   const { world } = await afterCommit('late');
   world.delay(step, 300);
