@@ -17,7 +17,7 @@ import { readPoint, type StoredPoint } from '../point/point-calls.ts';
 import { isOfTransaction, markKey } from '../point/point-plan.ts';
 import { commitMarked, offsetsOf } from '../sync/groups/group-commits.ts';
 import { positionGuard } from '../sync/rounds/guarded-call.ts';
-import { finalEnds, stopTopics } from './promotion.ts';
+import { stopTopics } from './promotion.ts';
 
 type Outcome = Pick<FailoverPoint, 'cutMs' | 'savedTopic'>;
 
@@ -64,7 +64,6 @@ export class CutBack {
     const partitions = partitionsOf(copy).filter((at) => this.#marks.has(markKey(at)));
     let savedTopic = '';
     if (partitions.length > 0) {
-      await finalEnds(target, copy, call);
       const tails = (await mapConcurrently(partitions, (at) => this.#tailOf(runner, at, call))).flat();
       savedTopic = await save(runner, { copy, tails, acceptsLoss: move.acceptsLoss }, call);
       await lowerPositions(target, copy, new Map(tails.map(({ at, offset }) => [at.partition, offset])), call);

@@ -63,8 +63,12 @@ export async function openCopies(runner: Runner, isCompared: boolean, unguarded:
   const failures: string[] = [];
   const aborted = new Map<string, number>();
   const found: FailoverPoint[] = [];
+  // Until its leader has stopped, a partition can still get its first mark and a transaction.
+  const still = move.isForced
+    ? await eachTopic(copies, { failures, call }, (copy) => finalEnds(target, copy, call))
+    : copies;
   const cutBack = move.isForced ? await CutBack.open(runner, call) : undefined;
-  const stopped = await eachTopic(copies, { failures, call }, async (copy) => {
+  const stopped = await eachTopic(still, { failures, call }, async (copy) => {
     let cut = NOT_CUT;
     if (!pointed.has(copy.topicId)) {
       await restoreOldCopies({ ...runner, acceptsLoss: move.acceptsLoss }, copy, call);
@@ -186,7 +190,7 @@ function withDivergences(
 async function eachTopic<T extends Topic>(
   topics: readonly T[],
   { failures, call }: { readonly failures: string[]; readonly call: Call },
-  work: (topic: T) => Promise<void>,
+  work: (topic: T) => Promise<unknown>,
 ): Promise<T[]> {
   const done = await mapConcurrently(topics, async (topic) => {
     try {
