@@ -148,6 +148,7 @@ const transfer =
 const entries = (...amounts: readonly number[]): Step =>
   audit({ entries: amounts.map((amount) => ({ transfer: 0, account: 'ann', amount })) });
 const warned = type('west', 'failover dr --force', { err: 'transactions of producer 7 may be split' });
+const atPoint = type('west', 'failover dr --force', { err: 'transactions continue from the consistent point of 12:00' });
 const sums = (sum: number, ...transfers: readonly number[]): Step =>
   audit({ balances: new Map([['ann', { sum, transfers }]]) });
 const refusal: Step = ({ refusals }, atMs) => refusals.push({ side: 'west', atMs, message: 'cannot start' });
@@ -470,6 +471,10 @@ const STORIES: Record<keyof typeof CHECKERS, Record<string, readonly [passes: St
     ],
   },
   sumsAgree: {
+    'a consistent point keeps them': [
+      [transfer('east'), forced, entries(5), sums(10, 0, 0)],
+      [transfer('east'), atPoint, entries(5), sums(10, 0, 0)],
+    ],
     'no entry is skipped': [
       [transfer('east'), planned, entries(5), sums(5, 0)],
       [transfer('east'), planned, entries(5)],

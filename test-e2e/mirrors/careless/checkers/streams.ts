@@ -2,8 +2,8 @@ import { type Command, type History, SIDES, TOPICS, type Transfer, transferText 
 import { forcedAfter } from './forced.ts';
 
 /**
- * In the end the stream application has added each entry of its input once. After a forced failover its state may be
- * ahead of that input or behind it, but only by entries from before the fence.
+ * In the end the stream application has added each entry of its input once. Only after a forced failover without a
+ * consistent point may its state be ahead of that input or behind it, by entries from before the fence.
  */
 export function* sumsAgree(history: History): Generator<string> {
   for (const { text, forced } of miscounts(history)) if (forced.length === 0) yield text;
@@ -53,7 +53,8 @@ export function* miscounts(history: History): Generator<Miscount> {
   }
 }
 
-/** The application may read an entry on either side. */
+/** The application may read an entry on either side. A command that has not ended says nothing about the point. */
 function forcedSince(history: History, { atMs }: Transfer): Command[] {
-  return SIDES.flatMap((side) => forcedAfter(history, { side, atMs }, TOPICS.entries));
+  const forced = SIDES.flatMap((side) => forcedAfter(history, { side, atMs }, TOPICS.entries));
+  return forced.filter(({ err }) => !err.includes('from the consistent point'));
 }
