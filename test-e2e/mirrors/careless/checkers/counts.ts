@@ -1,3 +1,4 @@
+import { WALL_ORIGIN_MS } from '@moldau/sim-host';
 import {
   type Command,
   commandsOf,
@@ -51,8 +52,11 @@ export function* printedCounts(history: History): Generator<Count> {
 function* missingCounts({ writes, markers }: History, command: Command): Generator<Count> {
   const offsets = [...writes, ...markers];
   const rows = rowsOf(command);
+  // A drill counts what a forced failover would remove, which the standby has got after its consistent point.
+  const [, point] = /consistent point of (\S+)/.exec(command.line.startsWith('mirror drill') ? command.err : '') ?? [];
+  const span = point === undefined ? command : { ...command, startMs: Date.parse(point) - WALL_ORIGIN_MS };
   for (const row of rows) {
-    const range = missingIn(command.side, writesOf(offsets, row), command);
+    const range = missingIn(command.side, writesOf(offsets, row), span);
     yield {
       command,
       what: `MISSING of ${row['TOPIC']}/${row['PARTITION']}`,
@@ -70,7 +74,7 @@ function* missingCounts({ writes, markers }: History, command: Command): Generat
   // A topic that has moved alone was counted then.
   const isDue = (topic: string): boolean => isAlwaysMirrored(topic) && concerns(command, topic) && !moved.has(topic);
   const counted = (unit === 'offset' ? offsets : writes).filter(({ topic }) => isListed(topic) || isDue(topic));
-  yield { command, what: 'the missing records', printed, ...missingIn(command.side, counted, command) };
+  yield { command, what: 'the missing records', printed, ...missingIn(command.side, counted, span) };
 }
 
 function* savedCounts({ writes, markers }: History, command: Command): Generator<Count> {

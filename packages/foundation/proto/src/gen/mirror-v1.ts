@@ -236,9 +236,11 @@ export interface FailoverPoint {
   readonly cutMs: number;
   /** From level 19. Has the records that were copied beyond that point; empty if there were none. */
   readonly savedTopic: string;
+  /** From level 19. The point may have gone on without this topic, because nothing copied it. */
+  readonly isLeftOut: boolean;
 }
 export const FailoverPoint: MessageCodec<FailoverPoint> = messageCodec<FailoverPoint>({
-  empty: () => ({ topic: '', topicId: '', sourceTopicId: '', endOffsets: [], cutMs: 0, savedTopic: '' }),
+  empty: () => ({ topic: '', topicId: '', sourceTopicId: '', endOffsets: [], cutMs: 0, savedTopic: '', isLeftOut: false }),
   write(w, m) {
     if (m.topic !== '') w.uint32(10).string(m.topic);
     if (m.topicId !== '') w.uint32(18).string(m.topicId);
@@ -250,6 +252,7 @@ export const FailoverPoint: MessageCodec<FailoverPoint> = messageCodec<FailoverP
     }
     if (m.cutMs !== 0) int64Write(w.uint32(40), m.cutMs);
     if (m.savedTopic !== '') w.uint32(50).string(m.savedTopic);
+    if (m.isLeftOut !== false) w.uint32(56).bool(m.isLeftOut);
   },
   read(r, end) {
     let topic: string = '';
@@ -258,6 +261,7 @@ export const FailoverPoint: MessageCodec<FailoverPoint> = messageCodec<FailoverP
     const endOffsets: number[] = [];
     let cutMs: number = 0;
     let savedTopic: string = '';
+    let isLeftOut: boolean = false;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -282,11 +286,14 @@ export const FailoverPoint: MessageCodec<FailoverPoint> = messageCodec<FailoverP
         case 50:
           savedTopic = r.string();
           break;
+        case 56:
+          isLeftOut = r.bool();
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { topic, topicId, sourceTopicId, endOffsets, cutMs, savedTopic };
+    return { topic, topicId, sourceTopicId, endOffsets, cutMs, savedTopic, isLeftOut };
   },
 });
 

@@ -38,6 +38,8 @@ export interface RecoveryPoint {
   readonly abortedTransactions: number;
   /** Unix ms of the consistent point at which the topic is cut. Absent if the copy is opened as it is. */
   readonly consistentMs?: number;
+  /** Set if that point may have gone on without this topic. */
+  readonly isLeftOut?: true;
   /** Has the records of the topic that were copied beyond that point. */
   readonly savedTopic?: string;
 }
@@ -116,6 +118,7 @@ export async function recoveryPoints(
         earlierOffsets: relation === 'only in target' ? 0 : (compared.earlierOffsets?.source ?? null),
         ...(lostOffset === undefined ? { completeMs } : { divergesAt: lostOffset }),
         ...(cutMs > 0 && { consistentMs: cutMs }),
+        ...(point.isLeftOut && { isLeftOut: true }),
         ...(savedTopic !== '' && { savedTopic }),
         abortedTransactions: of.aborted.get(key) ?? marked.get(key) ?? 0,
       },

@@ -1,9 +1,9 @@
 /** A forced failover takes the stopped copies back to the consistent point. Each step can be repeated. All throw MoldauError. */
 import { type Offset, present } from '@moldau/base';
-import { MoldauError } from '@moldau/client';
+import { type Client, MoldauError } from '@moldau/client';
 import { partitionKey, unlessError } from '@moldau/client/parts';
 import { matchesPattern, movesAll } from '@moldau/metadata';
-import { FailoverPoint, type MirrorMove, type MirrorProgress } from '@moldau/proto';
+import { FailoverPoint, type MirroredResult, type MirrorMove, type MirrorProgress } from '@moldau/proto';
 import { type Call, failureOf, mapConcurrently } from '../cluster/call.ts';
 import { type CopyPartition, describeMirrored, truncateMirrored } from '../cluster/mirror-calls.ts';
 import { readRange } from '../cluster/read-range.ts';
@@ -19,9 +19,9 @@ import { commitMarked, offsetsOf } from '../sync/groups/group-commits.ts';
 import { positionGuard } from '../sync/rounds/guarded-call.ts';
 import { stopTopics } from './promotion.ts';
 
-type Outcome = Pick<FailoverPoint, 'cutMs' | 'savedTopic'>;
+type Outcome = Pick<FailoverPoint, 'cutMs' | 'savedTopic' | 'isLeftOut'>;
 
-export const NOT_CUT: Outcome = { cutMs: 0, savedTopic: '' };
+export const NOT_CUT: Outcome = { cutMs: 0, savedTopic: '', isLeftOut: false };
 
 /** The stored point, for those who fail over to it. */
 export class CutBack {
@@ -48,15 +48,25 @@ export class CutBack {
     return point.number === 0 || point.marks.length === 0 ? undefined : new CutBack(point, store.progress(name));
   }
 
-  /** Returns the least that a partition with this end keeps. */
-  endOf(at: CopyPartition, end: Offset): Offset {
-    return Math.min(end, this.#marks.get(markKey(at))?.endOffset ?? end);
+  /** Returns where a partition with this range is cut. Records before the next batch of a transaction split none, and stay. */
+  async endOf(
+    target: Client,
+    at: CopyPartition,
+    { logStartOffset, endOffset: end }: MirroredResult,
+    call: Call,
+  ): Promise<Offset> {
+    const start = Math.max(this.#marks.get(markKey(at))?.endOffset ?? end, logStartOffset);
+    for await (const batches of readRange(target, at, { start, end }, call)) {
+      const first = batches.find(({ header }) => isOfTransaction(header));
+      if (first !== undefined) return first.header.baseOffset;
+    }
+    return end;
   }
 
-  /** Returns 0 for a topic that the point may have left out, because nothing copied it. */
-  timeOf(copy: ConfiguredTopic): number {
+  outcomeOf(copy: ConfiguredTopic, savedTopic: string): Outcome {
     const isTroubled = configOf(copy, 'mirror.error') !== '' || this.#troubled.has(copy.name);
-    return isTroubled && !partitionsOf(copy).some((at) => this.#marks.has(markKey(at))) ? 0 : this.#timeMs;
+    const isLeftOut = isTroubled && !partitionsOf(copy).some((at) => this.#marks.has(markKey(at)));
+    return { cutMs: this.#timeMs, savedTopic, isLeftOut };
   }
 
   async apply(runner: Runner, move: MirrorMove, copy: ConfiguredTopic, call: Call): Promise<Outcome> {
@@ -72,26 +82,18 @@ export class CutBack {
       );
     }
     await this.#setPositions(runner, move, copy, call);
-    return { cutMs: this.timeOf(copy), savedTopic };
+    return this.outcomeOf(copy, savedTopic);
   }
 
   async #tailOf({ target, note }: Runner, at: CopyPartition, call: Call): Promise<Tail[]> {
     const mark = present(this.#marks.get(markKey(at)), 'a mark');
-    const { endOffset, logStartOffset } = await describeMirrored(target, at, call);
+    const copy = await describeMirrored(target, at, call);
+    const { endOffset, logStartOffset } = copy;
     if (logStartOffset > mark.endOffset)
       note(`${partitionKey(at)} has lost the records of the consistent point: they were deleted while it stood still`);
-    // Records before the next batch of a transaction split none, and stay like those of other topics.
-    for await (const batches of readRange(
-      target,
-      at,
-      { start: Math.max(mark.endOffset, logStartOffset), end: endOffset },
-      call,
-    )) {
-      const offset = batches.find(({ header }) => isOfTransaction(header))?.header.baseOffset;
-      if (offset !== undefined)
-        return [await tailFrom(target, { at, offset, endOffset }, () => Promise.resolve(mark.stableOffset), call)];
-    }
-    return [];
+    const offset = await this.endOf(target, at, copy, call);
+    if (offset === endOffset) return [];
+    return [await tailFrom(target, { at, offset, endOffset }, () => Promise.resolve(mark.stableOffset), call)];
   }
 
   /** The copier's rounds keep these offsets at or behind the point. A transaction needs them exactly. */

@@ -34,7 +34,10 @@ export async function findLosses(
   {
     points,
     answered,
-  }: { points: readonly Omit<FailoverPoint, 'cutMs' | 'savedTopic'>[]; answered: ReadonlySet<string> },
+  }: {
+    points: readonly Pick<FailoverPoint, 'topic' | 'topicId' | 'sourceTopicId' | 'endOffsets'>[];
+    answered: ReadonlySet<string>;
+  },
   call: Call,
 ): Promise<Losses> {
   const offsets = new Map<string, Offset>();

@@ -7,7 +7,7 @@ import { appendMirrored, type CopyPartition, describeMirrored } from '../cluster
 import { readRange } from '../cluster/read-range.ts';
 import { inSource, listCopies, listTopics, partitionsOf, type Topic } from '../cluster/topics.ts';
 import { type RecoveryPoint, recoveryPoints } from '../compare/recovery-points.ts';
-import { CutBack } from '../failover/cut-back.ts';
+import { CutBack, NOT_CUT } from '../failover/cut-back.ts';
 import { finalEnds, promoteTopic, stopTopics } from '../failover/promotion.ts';
 import { LinkStore } from '../link/link-store.ts';
 import { overtakenError } from '../link/mirror-control.ts';
@@ -66,13 +66,15 @@ export async function drill(
   const points = await recoveryPoints(
     clusters,
     {
-      points: copies.map((copy) => ({
+      points: await mapConcurrently(copies, async (copy) => ({
         topic: copy.name,
         topicId: copy.topicId,
         sourceTopicId: inSource(copy).topicId,
-        endOffsets: partitionsOf(copy).map((at) => cutBack?.endOf(at, endOf(at).endOffset) ?? endOf(at).endOffset),
-        cutMs: cutBack?.timeOf(copy) ?? 0,
-        savedTopic: '',
+        endOffsets: await mapConcurrently(
+          partitionsOf(copy),
+          async (at) => (await cutBack?.endOf(target, at, endOf(at), call)) ?? endOf(at).endOffset,
+        ),
+        ...(cutBack?.outcomeOf(copy, '') ?? NOT_CUT),
       })),
       reported,
       stored: { name, store },

@@ -38,9 +38,7 @@ export async function showFailover(
   how: { readonly done: string; readonly isForced: boolean; readonly acceptsLoss?: boolean | undefined },
 ): Promise<number> {
   context.note(`${how.done}; ${missingText(points)}`);
-  const consistentMs = points.find((it) => it.consistentMs !== undefined)?.consistentMs;
-  if (consistentMs !== undefined)
-    context.note(`transactions continue from the consistent point of ${timeText(consistentMs)}`);
+  notePoint(context, points);
   for (const [savedTopic, topic] of new Map(points.map((it) => [it.savedTopic, it.topic])))
     if (savedTopic !== undefined)
       context.warn(`topic ${topic}: the records that were copied beyond that point are saved in ${savedTopic}`);
@@ -64,6 +62,11 @@ export async function showFailover(
   }));
   const failed = how.isForced ? [] : points.filter((it) => it.missingRecords > 0 || !(it.isExact || how.acceptsLoss));
   return await context.show({ kind: 'RecoveryPointList', items, columns: POINTS, errors: failed.map(errorOf) });
+}
+
+export function notePoint(context: Context, points: readonly RecoveryPoint[]): void {
+  const consistentMs = points.reduce((last, it) => Math.max(last, it.consistentMs ?? 0), 0);
+  if (consistentMs > 0) context.note(`transactions continue from the consistent point of ${timeText(consistentMs)}`);
 }
 
 /** The counts are offsets: only when there are none, the number of records is known too. */

@@ -5,7 +5,7 @@ import type { MirrorLink } from '@moldau/proto';
 import { CliError, EXIT, usageError } from '../../cli-error.ts';
 import type { Context } from '../../context.ts';
 import { noteDifferences } from './check.ts';
-import { missingText, POINTS, pointRow, showFailover } from './recovery-points.ts';
+import { missingText, notePoint, POINTS, pointRow, showFailover } from './recovery-points.ts';
 import { openRegistries } from './registries.ts';
 import { openSource, openTarget, reachSource, type SourceOptions } from './source.ts';
 
@@ -83,6 +83,7 @@ export async function drillMirror(context: Context, name: string, options: Sourc
   const oldestMs = points.reduce((oldest, { completeMs }) => Math.min(oldest, completeMs ?? -Infinity), startedMs);
   const age = oldestMs === -Infinity ? '' : `, from the last ${((startedMs - oldestMs) / 1000).toFixed(1)} s at most`;
   context.note(`recovery point: ${missingText(points)}${age}`);
+  notePoint(context, points);
   context.note(
     `recovery time: temporary topics with ${counted(points.filter(({ hasCopy }) => hasCopy).length, 'partition')} were writable after ${recoveryMs} ms`,
   );
