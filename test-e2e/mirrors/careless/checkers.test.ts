@@ -148,7 +148,9 @@ const transfer =
 const entries = (...amounts: readonly number[]): Step =>
   audit({ entries: amounts.map((amount) => ({ transfer: 0, account: 'ann', amount })) });
 const warned = type('west', 'failover dr --force', { err: 'transactions of producer 7 may be split' });
-const atPoint = type('west', 'failover dr --force', { err: 'transactions continue from the consistent point of 12:00' });
+const atPoint = type('west', 'failover dr --force', {
+  err: 'transactions continue from the consistent point of 12:00',
+});
 const sums = (sum: number, ...transfers: readonly number[]): Step =>
   audit({ balances: new Map([['ann', { sum, transfers }]]) });
 const refusal: Step = ({ refusals }, atMs) => refusals.push({ side: 'west', atMs, message: 'cannot start' });

@@ -2,7 +2,7 @@
 import { type Offset, present } from '@moldau/base';
 import { type Client, MoldauError } from '@moldau/client';
 import { partitionKey, unlessError } from '@moldau/client/parts';
-import { matchesPattern, movesAll } from '@moldau/metadata';
+import { markKey, matchesPattern, movesAll } from '@moldau/metadata';
 import { FailoverPoint, type MirroredResult, type MirrorMove, type MirrorProgress } from '@moldau/proto';
 import { type Call, failureOf, mapConcurrently } from '../cluster/call.ts';
 import { type CopyPartition, describeMirrored, truncateMirrored } from '../cluster/mirror-calls.ts';
@@ -14,7 +14,7 @@ import { type Tail, tailFrom } from '../history/tails.ts';
 import { abortUndecided } from '../history/undecided-transactions.ts';
 import type { Runner } from '../link/move.ts';
 import { readPoint, type StoredPoint } from '../point/point-calls.ts';
-import { isOfTransaction, markKey } from '../point/point-plan.ts';
+import { isOfTransaction } from '../point/point-plan.ts';
 import { commitMarked, offsetsOf } from '../sync/groups/group-commits.ts';
 import { positionGuard } from '../sync/rounds/guarded-call.ts';
 import { stopTopics } from './promotion.ts';

@@ -60,7 +60,8 @@ export class CutSource {
 
   async ask(value: CutRequest, call: Call): Promise<Cut> {
     this.#address ??= await this.#lookUp(call);
-    const channel = partsOf(this.#source).connections.channel(this.#address);
+    // A cut waits, like a member that joins its group, and must not hold up the calls behind it.
+    const channel = partsOf(this.#source).connections.channel(this.#address, 'coordinator');
     const limits = { timeoutMs: call.timeoutMs, ...(call.signal && { signal: call.signal }) };
     try {
       const { cut } = await askSource(

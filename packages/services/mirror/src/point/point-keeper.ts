@@ -1,21 +1,13 @@
 import { bytesEqual, getOrCreate, type Offset } from '@moldau/base';
 import { MoldauError } from '@moldau/client';
 import { abortable, delay, partsOf, unlessError } from '@moldau/client/parts';
+import { markKey } from '@moldau/metadata';
 import { type MirrorLink, NextPoint, type PointMark } from '@moldau/proto';
 import { type Call, type Clusters, failureOf } from '../cluster/call.ts';
 import { endOffsets } from '../cluster/end-offsets.ts';
 import { type ConfiguredTopic, inSource } from '../cluster/topics.ts';
 import { alterPoint, CutSource, givesCuts, readPoint } from './point-calls.ts';
-import {
-  type AskedCut,
-  type Copies,
-  compactedPast,
-  contentOf,
-  isReached,
-  markKey,
-  neededEnds,
-  thinned,
-} from './point-plan.ts';
+import { type AskedCut, type Copies, compactedPast, contentOf, isReached, neededEnds, thinned } from './point-plan.ts';
 import { takeCut } from './take-cut.ts';
 
 /** A mirror without marks looks this often whether another copier has set some, or whether the clusters allow them now. */

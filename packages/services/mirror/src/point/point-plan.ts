@@ -1,6 +1,7 @@
 /** Decides whether the copies have reached a cut of the source, and what is then stored as the point. */
 import type { Offset } from '@moldau/base';
 import { partitionKey } from '@moldau/client/parts';
+import { markKey } from '@moldau/metadata';
 import type { Cut, PointMark, PointPosition } from '@moldau/proto';
 import { type BatchHeader, isProducerReset, isTransactional } from '@moldau/records';
 import type { Topic } from '../cluster/topics.ts';
@@ -66,7 +67,9 @@ export function isReached(cut: AskedCut, { followed, isLeftOut }: Copies, ends: 
 export function compactedPast(cut: Cut, later: Cut): string | undefined {
   const now = new Map(later.topics.map(({ topicId, partitions }) => [topicId, partitions]));
   return cut.topics.find(({ topicId, partitions }) =>
-    partitions.some(({ endOffset }, partition) => (now.get(topicId)?.[partition]?.compactedOffset ?? 0) > endOffset),
+    partitions.some(
+      ({ stableOffset }, partition) => (now.get(topicId)?.[partition]?.compactedOffset ?? 0) > stableOffset,
+    ),
   )?.name;
 }
 
@@ -99,8 +102,4 @@ export function thinned<T>(cuts: readonly T[]): T[] {
 /** The producer reset of a failover is a marker too, and is in every topic that has moved. */
 export function isOfTransaction(header: BatchHeader): boolean {
   return isTransactional(header) && !isProducerReset(header);
-}
-
-export function markKey({ topicId, partition }: Pick<PointMark, 'topicId' | 'partition'>): string {
-  return `${topicId} ${partition}`;
 }

@@ -1,10 +1,10 @@
 import { randomInteger } from '@moldau/base';
 import { sampled } from '@moldau/sim-host/test-tier';
 import { expect, test } from 'vitest';
-import { drill, failBack, findSplits, planFailback } from '../../src/index.ts';
+import { createLink, drill, failBack, findSplits, planFailback } from '../../src/index.ts';
 import { BANK_TOPICS, Bank, committedIn, PARTITIONS } from './bank.ts';
 import { COMPACTED } from './ledger.ts';
-import { CALL, LINK, MirrorWorld } from './mirror-world.ts';
+import { CALL, LINK, MirrorWorld, Site } from './mirror-world.ts';
 
 const SEEDS = Array.from({ length: 60 }, (_, index) => index + 1);
 
@@ -124,6 +124,21 @@ test('consistent point: records before the next transaction stay', () =>
     await world.failOver(true);
     expect(await world.west.read('a')).toEqual(['0 first', '2 before']);
     expect(await world.west.read('__failback.1.a')).toEqual(['3 second', '5 after']);
+  }));
+
+test('consistent point: the end of a chain gets that of the middle', () =>
+  MirrorWorld.run({}, async (world) => {
+    const { west } = world;
+    const north = new Site(world, 'north', {});
+    const { stall } = await mirrored(world);
+    const link = { name: LINK, sourceAddresses: west.kafka, sourceProfile: '', topics: ['*'], groups: [] };
+    await createLink(world.clusters(west, north), { ...link, copiesAcls: false, bytesPerSecondMax: 0 }, CALL);
+    world.copier('copier-north', west, north);
+    await stall();
+    await world.sleep(2_000);
+    expect(await north.range('a')).toEqual([0, 4]);
+    await world.failOver(true, { from: west, to: north, fences: false });
+    expect([await north.read('a'), await north.read('b')]).toEqual([['0 first'], ['0 first']]);
   }));
 
 test('consistent point: a drill reports the ends of the point', () =>

@@ -5,6 +5,7 @@ import {
   type ClusterImage,
   isInScope,
   isInternalTopic,
+  markKey,
   matchesPattern,
   type TopicImage,
   topicByName,
@@ -95,11 +96,17 @@ export function cutOf(image: ClusterImage, noted: Noted, caller: CutCaller): Cut
   for (const topic of isCheck || isEmpty(selection) ? [] : coordinatorTopics(image))
     ofLeaders(topic, topic.name === OFFSETS_TOPIC ? noted.groupCoordinators : noted.transactionCoordinators);
   const named = new Set(topicIds);
+  // No hold stops the markers in this cluster's own copies. Their consistent points stand for it.
+  const points = [...image.mirrorPoints.values()];
   const topics = read.flatMap((topic) => {
-    const marks = ofLeaders(topic, noted.marks.get(topic.topicId) ?? []);
+    const marks = ofLeaders(topic, noted.marks.get(topic.topicId) ?? []).map((mark) => {
+      const key = markKey({ topicId: topic.topicId, partition: mark.partition });
+      return { ...mark, ...points.map((point) => point.marks.get(key)).find(Boolean) };
+    });
     return named.has(topic.topicId) || marks.some((mark) => mark.hasTransactions) ? cutTopic(topic, marks) : [];
   });
-  return { topics, positions: positionsFor(caller, described, noted.positions) };
+  const positions = [...noted.positions, ...points.flatMap((point) => [...point.positions.values()])];
+  return { topics, positions: positionsFor(caller, described, positions) };
 }
 
 /** Returns the answers by partition. @throws RequestError unless each is from the present leader */

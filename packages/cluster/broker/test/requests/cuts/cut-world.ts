@@ -28,12 +28,12 @@ import { BrokerWorld } from '../../support/broker-world.ts';
 import { CLUSTER_ID } from '../../support/test-controller.ts';
 
 export const BROKERS = [1, 2, 3];
-export const EVERYWHERE = [
+const EVERYWHERE = [
   [1, 2, 3],
   [2, 3, 1],
   [3, 1, 2],
 ];
-export const ALL = MirrorScope.create({ topics: ['*'], groups: ['*'] });
+const ALL = MirrorScope.create({ topics: ['*'], groups: ['*'] });
 const WRITERS = ['x', 'y', 'z'];
 const PLACES = [0, 1, 2].map((partition) => ({ topic: 'a', partition })).concat({ topic: 'b', partition: 0 });
 

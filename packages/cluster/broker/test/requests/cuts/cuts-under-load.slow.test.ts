@@ -85,7 +85,7 @@ test('cuts: a restore point and a cut do not end the hold of one another', async
   await world.run(100);
   const asked = Promise.withResolvers<Cut | string>();
   const confirmedCount = world.confirmed.length;
-  world.atNextHold(() => world.send().then(asked.resolve, asked.reject));
+  world.atNextHold(() => void world.send().then(asked.resolve, asked.reject));
   const [cut] = await world.settle(Promise.all([asked.promise, admin.createBackup()]));
   if (typeof cut === 'string') throw new Error(cut);
   // One attempt of each was enough, and the restore point has ended its hold within that of the cut.
