@@ -417,6 +417,10 @@ const STORIES: Record<keyof typeof CHECKERS, Record<string, readonly [passes: St
       [...UNCOPIED_USER, forced, west],
       [...UNCOPIED_USER, west, forced],
     ],
+    'an old source lacks it until its fence': [
+      [type('east', 'failover dr --force'), ...UNCOPIED_USER, west],
+      [type('east', 'failover dr --force'), ...UNCOPIED_USER, type('west', 'failback dr'), west],
+    ],
     'it holds until somebody revokes it': [
       [...UNCOPIED_USER, doubt, drop('east'), east],
       [...UNCOPIED_USER, drop('east'), east],

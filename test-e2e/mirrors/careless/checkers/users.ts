@@ -1,5 +1,5 @@
-import { type History, type Password, writeText } from '../history.ts';
-import { forcedAfter } from './forced.ts';
+import { type History, includes, type Password, writeText } from '../history.ts';
+import { forcedAfter, unfencedSpans } from './forced.ts';
 import { allows, wasInUse } from './rights.ts';
 
 /** Time in which each broker of a side learns of a change. */
@@ -21,7 +21,9 @@ export function writesUnder(history: History, { topic, granted, doubtedMs = Infi
   if (granted === undefined || !wasInUse(history, topic, granted)) return [];
   const forced = forcedAfter(history, { side: granted.side, atMs: granted.startMs }, topic);
   const endMs = Math.min(doubtedMs, ...forced.map(({ startMs }) => startMs));
-  return history.writes.filter(
-    (each) => each.topic === topic && each.atMs > granted.endMs + SPREAD_MS && each.atMs < endMs,
-  );
+  // An old source that is not fenced yet gets no new passwords.
+  const unfenced = unfencedSpans(history, granted.side, topic).filter(({ startMs }) => startMs < granted.startMs);
+  return history.writes
+    .filter((each) => each.topic === topic && each.atMs > granted.endMs + SPREAD_MS && each.atMs < endMs)
+    .filter(({ side, atMs }) => side === granted.side || !unfenced.some((span) => includes(span, atMs)));
 }
