@@ -540,7 +540,7 @@ function wireMonitoring(
   const { groups, transactions, shareStates } = coordinators;
   const { nodeId, image, isCurrent } = requests;
   const view = { nodeId, image, replicas, directories, checkCurrent: () => checkCurrent(isCurrent) };
-  const lag = new GroupLag(ports, nodeId, image);
+  const lag = new GroupLag(ports, nodeId, image, config.heapBytes);
   const series = new BrokerSeries(ports, logger, {
     ...view,
     isCurrent,

@@ -30,7 +30,7 @@ export interface ControllerConfig {
   readonly initialVoters: readonly InitialVoter[];
   /** Initial cluster configs, written when the cluster is founded. They are validated like any others. */
   readonly initialConfigs?: ReadonlyMap<string, string>;
-  /** The limit of the process's heap, of which the metadata may take a share. Default 1 GiB. */
+  /** The controller's part of the heap, of which the metadata may take a share. Default 1 GiB. */
   readonly heapBytes?: number;
   readonly times?: Partial<ControllerTimes>;
   readonly raftLimits?: Partial<RaftLimits>;

@@ -24,7 +24,7 @@ import { withFailovers } from './managers/failovers.ts';
 import { describeFeatures, updateFeatures } from './managers/features.ts';
 import { withinBudget } from './managers/metadata-budget.ts';
 import { alterMirrorPoint } from './managers/mirror-points.ts';
-import { alterMirror } from './managers/mirrors.ts';
+import { alterMirror, withinMirrorBudget } from './managers/mirrors.ts';
 import { withinPartitionMemory } from './managers/partition-memory.ts';
 import { allocateProducerIds } from './managers/producer-ids.ts';
 import { deleteQueue, storeQueue } from './managers/queue-declarations.ts';
@@ -116,7 +116,9 @@ export function controllerHandlers(
       service.importUsers,
       guarded((image, request) => importUsers(image, request, ports.crypto)),
     ),
-    decided(service.alterMirror, (image, request) => alterMirror(image, request, ports.clock.wallMs())),
+    decided(service.alterMirror, (image, request, context) =>
+      withinMirrorBudget(image, request, { decision: alterMirror(image, request, ports.clock.wallMs()), context }),
+    ),
     decided(service.alterMirrorPoint, alterMirrorPoint),
     budgeted(service.alterTeams, guarded(alterTeams)),
     budgeted(service.declareLists, declareLists),

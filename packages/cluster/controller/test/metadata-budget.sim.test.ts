@@ -1,11 +1,23 @@
 import { RequestError } from '@moldau/base';
-import { type Acl, AclFilter, ConfigChange, ControllerService, CreatePartitionsRequest, NewTopic } from '@moldau/proto';
+import {
+  type Acl,
+  AclFilter,
+  AlterMirrorRequest,
+  ConfigChange,
+  ControllerService,
+  CreatePartitionsRequest,
+  MirrorFence,
+  MirrorMove,
+  MirrorScope,
+  MirrorTransition,
+  NewTopic,
+} from '@moldau/proto';
 import { expect, test } from 'vitest';
 import { TestBroker, World } from './world.ts';
 
 /** It has 64 KiB for the metadata that clients add. */
 const HEAP_BYTES = 256 * 1024;
-const REFUSED = expect.stringMatching(/^POLICY_VIOLATION: .* a quarter of the controller's heap/);
+const REFUSED = expect.stringMatching(/^POLICY_VIOLATION: .* their share of the heap of the controller is 65536/);
 
 async function opened({ brokerHeapBytes = 0 } = {}) {
   const world = new World(1, [11], { heapBytes: HEAP_BYTES });
@@ -29,6 +41,10 @@ async function opened({ brokerHeapBytes = 0 } = {}) {
   };
   return {
     alter,
+    mirror: (name: string, change: AlterMirrorRequest['change']) => {
+      const request = AlterMirrorRequest.create({ name, peerClusterId: 'peer', change });
+      return outcome(channel.call(ControllerService.alterMirror, request, options));
+    },
     configure: (resourceName: string, value: string | undefined) =>
       alter({ resourceType: 'group', resourceName, name: 'share.delivery.count.limit', value }),
     grow: (name: string, partitions: number) => {
@@ -89,16 +105,40 @@ test('metadata budget: ACLs and quotas share it', async () => {
   expect([await revokeAll(), await limit(30)]).toEqual(['accepted', 'accepted']);
 });
 
+test('metadata budget: no large mirror begins beyond it, and each failover goes on', async () => {
+  const { allow, mirror } = await opened();
+  const scope = MirrorScope.create({ topics: Array.from({ length: 50 }, (_, at) => `${at}`.padEnd(249, 'x')) });
+  const transit = (name: string, transition: Partial<MirrorTransition>) =>
+    mirror(name, { kind: 'transition', value: MirrorTransition.create(transition) });
+  const fence = (name: string, fenced: MirrorScope) =>
+    mirror(name, { kind: 'fence', value: MirrorFence.create({ generation: 1, state: 'final', scope: fenced }) });
+  const adopt = (name: string) => transit(name, { event: 'adopt', phase: 'copying', scope });
+  expect([await adopt('a'), await adopt('b'), await adopt('c')]).toEqual(['accepted', 'accepted', REFUSED]);
+  expect([await allow(20), await fence('d', scope)]).toEqual([REFUSED, REFUSED]);
+  expect(await transit('a', { event: 'begin', turn: 1, move: MirrorMove.create({ topics: scope.topics }) })).toBe(
+    'accepted',
+  );
+  expect(await fence('e', MirrorScope.create({ topics: ['*'] }))).toBe('accepted');
+});
+
+test('metadata budget: the heap of each broker must hold the metadata too', async () => {
+  const { allow } = await opened({ brokerHeapBytes: HEAP_BYTES });
+  expect([await allow(20), await allow(2)]).toEqual([
+    expect.stringContaining('heap of broker 1 is 10485.'),
+    'accepted',
+  ]);
+});
+
 test.each([
   {
     brokerHeapBytes: 0,
     fitting: 130,
-    refusal: "132 topics and partitions, and half of the controller's heap holds 131",
+    refusal: '132 topics and partitions, and their share of the heap of the controller holds 131',
   },
   {
-    brokerHeapBytes: 480_000,
+    brokerHeapBytes: 800_000,
     fitting: 20,
-    refusal: 'Broker 1 would have 21 replicas, and a quarter of its heap holds 20',
+    refusal: 'Broker 1 would have 21 replicas, and their share of its heap holds 20',
   },
 ])(
   'partitions are refused beyond a heap, unless the cluster needs them: $refusal',

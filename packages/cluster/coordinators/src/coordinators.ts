@@ -32,7 +32,7 @@ const SHARE_STATE_GRACE_MS = 1000;
 export interface CoordinatorsConfig {
   /** Unique among all nodes of the cluster, brokers and controllers. */
   readonly nodeId: NodeId;
-  /** The limit of the process's heap, of which each kind of state may take a share. Default 1 GiB. */
+  /** The broker's part of the heap, of which each kind of state may take a share. Default 1 GiB. */
   readonly heapBytes?: number;
   /** Overrides of the defaults for the group coordinator. */
   readonly groups?: Partial<GroupSettings>;

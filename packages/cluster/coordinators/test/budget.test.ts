@@ -1,5 +1,5 @@
 import type { Logger } from '@moldau/base';
-import { EMPTY_IMAGE } from '@moldau/metadata';
+import { EMPTY_IMAGE, HEAP_PERCENTS } from '@moldau/metadata';
 import { expect, test } from 'vitest';
 import { evictGroups } from '../src/groups/group-budget.ts';
 import { GroupCounters } from '../src/groups/group-counters.ts';
@@ -32,7 +32,8 @@ const logger: Logger = { debug: ignore, info: ignore, warn: ignore, error: ignor
 const clock = { nowMs: () => 0, wallMs: () => 0 };
 
 function budgetOf(kind: 'offsets' | 'groups' | 'transactional ids', usedBytes: number): Budget {
-  return new Budget({ clock, logger }, { kind, heapBytes: 8000, usedBytes: () => usedBytes });
+  const heapBytes = Math.ceil((100 * (kind === 'offsets' ? 2000 : 1000)) / HEAP_PERCENTS.broker[kind]);
+  return new Budget({ clock, logger }, { kind, heapBytes, usedBytes: () => usedBytes });
 }
 
 test.each([

@@ -1,6 +1,3 @@
-/** The heap for which budgets are computed unless a node names its own. The Helm chart gives a broker this much. */
-export const HEAP_BYTES_DEFAULT: number = 1024 * 1024 * 1024;
-
 const SLOT_BYTES = 8;
 const TEXT_BYTES = 16;
 /** V8 stores a text in up to two bytes for each UTF-16 unit. */

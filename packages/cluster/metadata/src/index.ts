@@ -21,6 +21,7 @@ export * from './configs/topic-config-problems.ts';
 export * from './failure-domains.ts';
 export * from './features.ts';
 export * from './heap-bytes.ts';
+export * from './heap-shares.ts';
 export * from './history/recovered-image.ts';
 export { surveyOf } from './history/survey.ts';
 export {

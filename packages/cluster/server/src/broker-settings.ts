@@ -1,4 +1,5 @@
 import type { GroupSettings, ShareSettings, TransactionSettings } from '@moldau/coordinators';
+import { HEAP_PERCENTS, shareBytes } from '@moldau/metadata';
 import type { Settings } from '@moldau/settings';
 import { isSecret, NODE_CONFIGS } from '@moldau/settings';
 
@@ -40,11 +41,14 @@ export function transactionSettings(settings: Settings): Partial<TransactionSett
 }
 
 /** Returns the settings of share groups. */
-export function shareSettings(settings: Settings): Partial<ShareSettings> {
+export function shareSettings(settings: Settings, heapBytes: number): Partial<ShareSettings> {
+  const delayed = 'group.share.delayed.max.bytes';
+  const delayedShare =
+    settings.given(delayed) === undefined ? shareBytes(heapBytes, HEAP_PERCENTS.broker['delayed jobs']) : Infinity;
   return {
     sessionsMax: settings.integer('group.share.max.share.sessions'),
     idBytesMax: settings.integer('queue.ids.max.bytes'),
-    delayedBytesMax: settings.integer('group.share.delayed.max.bytes'),
+    delayedBytesMax: Math.min(settings.integer(delayed), delayedShare),
     writeTimeoutMs: settings.integer('share.coordinator.write.timeout.ms'),
     topicPartitions: settings.integer('share.coordinator.state.topic.num.partitions'),
     topicReplicationFactor: settings.integer('share.coordinator.state.topic.replication.factor'),

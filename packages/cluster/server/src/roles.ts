@@ -3,6 +3,7 @@ import { getHeapStatistics } from 'node:v8';
 import type { BrokerConfig, KafkaListenersConfig } from '@moldau/broker';
 import type { ControllerConfig } from '@moldau/controller';
 import { LOG_DIRECTORY_CONFIG_DEFAULT } from '@moldau/log';
+import { heapsOfRoles } from '@moldau/metadata';
 import { ConfigError } from '@moldau/settings';
 import { formatAddress } from './address.ts';
 import { authorizerSettings } from './authorizer-settings.ts';
@@ -33,7 +34,7 @@ export function controllerConfig(config: NodeConfig): ControllerConfig {
     ...(clusterId !== undefined && { clusterId }),
     initialVoters: config.voters,
     initialConfigs: config.initialConfigs,
-    heapBytes: getHeapStatistics().heap_size_limit,
+    heapBytes: heapsOf(config).controller,
     times: {
       sessionTimeoutMs: settings.integer('broker.session.timeout.ms'),
       stopReservationMs: settings.integer('stop.reservation.timeout.ms'),
@@ -53,6 +54,7 @@ export function brokerConfig(config: NodeConfig, ports: SaslPorts): BrokerConfig
   const { settings, clusterId, rack, host, unit } = config;
   for (const idle of idleStorageSettings(settings)) ports.logger.warn('setting has no effect without another', idle);
   reviewOAuthSettings(settings, tokenListeners(settings, allListeners(config.listeners)), ports.logger);
+  const heapBytes = heapsOf(config).broker;
   return {
     nodeId: config.nodeId,
     ...(clusterId !== undefined && { clusterId }),
@@ -73,10 +75,10 @@ export function brokerConfig(config: NodeConfig, ports: SaslPorts): BrokerConfig
       tlsListeners: new Set(config.tls.listeners.filter((each) => !each.isOptional).map((each) => each.listener.name)),
     },
     recordValidator: recordValidator(settings, ports),
-    heapBytes: getHeapStatistics().heap_size_limit,
+    heapBytes,
     groups: groupSettings(settings),
     transactions: transactionSettings(settings),
-    share: shareSettings(settings),
+    share: shareSettings(settings, heapBytes),
     givenConfigs: givenNodeConfigs(settings),
     keepsTimeline: true,
     seriesStepMs: settings.integer('series.step.ms'),
@@ -95,6 +97,10 @@ export function brokerConfig(config: NodeConfig, ports: SaslPorts): BrokerConfig
 /** Returns the directory in which a broker stores the metadata and the roster of its data directories. */
 export function brokerMetadataDirectory({ nodeDir }: Pick<NodeConfig, 'nodeDir'>): string {
   return path.join(nodeDir, 'metadata');
+}
+
+function heapsOf({ roles }: NodeConfig): Readonly<Record<Role, number>> {
+  return heapsOfRoles(getHeapStatistics().heap_size_limit, roles);
 }
 
 function kafkaListeners({ settings, listeners }: NodeConfig, ports: SaslPorts): KafkaListenersConfig {

@@ -256,7 +256,13 @@ test('broker settings: settings of the coordinators are passed to the broker, wi
 
 test('share groups: the settings of a node have the defaults of the broker', () => {
   const { statesMax: _statesMax, ...defaults } = SHARE_SETTINGS_DEFAULT;
-  expect(shareSettings(configOf(BROKER).settings)).toEqual(defaults);
+  expect(shareSettings(configOf(BROKER).settings, 2 ** 30)).toEqual(defaults);
+});
+
+test('share groups: delayed jobs get a share of a small heap, unless their limit is set', () => {
+  const limitOf = (settings: string) => shareSettings(configOf(settings).settings, 100_000_000).delayedBytesMax;
+  expect(limitOf(BROKER)).toBe(27_000_000);
+  expect(limitOf(`${BROKER}\ngroup.share.delayed.max.bytes=50000000`)).toBe(50_000_000);
 });
 
 test('session timeouts: the minimum must not be above the maximum', () => {

@@ -4,6 +4,7 @@ import {
   afterTransition,
   announcedTakeovers,
   type ClusterImage,
+  heapBytesOf,
   isInScope,
   MIRRORS_MAX,
   mirrorKey,
@@ -17,7 +18,8 @@ import {
   MirrorRecord,
   type MirrorTransition,
 } from '@moldau/proto';
-import type { Decision } from './decision.ts';
+import type { Decision, DecisionContext } from './decision.ts';
+import { withinBudget } from './metadata-budget.ts';
 import {
   closedTopics,
   fenceConfigs,
@@ -30,6 +32,8 @@ import {
 
 /** Size of a record, which is written whole at each change. */
 const RECORD_BYTES_MAX = 2 * 1024 * 1024;
+/** A mirror that is no larger begins also beyond the budget, so that a failover can always fence its source. */
+const SMALL_BYTES_MAX = 8 * 1024;
 /** Generations follow the clocks of two clusters. This bound leaves room above any that is accepted. */
 const GENERATION_AHEAD_MS_MAX = 100 * 365 * 86_400_000;
 const NAME = /^[\w-]{1,63}$/;
@@ -53,6 +57,18 @@ export function alterMirror(
     records: request.validateOnly ? [] : [...records, ...fenceConfigs(image, change)],
     respond: (metadataOffset) => ({ metadataOffset, record, nowMs, openedTopics: opened }),
   };
+}
+
+/** Returns the decision, unless a large mirror would begin beyond the budget. Its later steps must not stop half-way. */
+export function withinMirrorBudget(
+  image: ClusterImage,
+  request: AlterMirrorRequest,
+  { decision, context }: { readonly decision: Decision<AlterMirrorResponse>; readonly context: DecisionContext },
+): Decision<AlterMirrorResponse> {
+  const { change } = request;
+  if (change === undefined || change.kind === 'opening' || heapBytesOf(change) <= SMALL_BYTES_MAX) return decision;
+  const isAdopted = change.kind === 'transition' && change.value.event === 'adopt';
+  return isAdopted || !image.mirrors.has(mirrorKey(request)) ? withinBudget(image, decision, context) : decision;
 }
 
 /** @throws RequestError */

@@ -1,6 +1,7 @@
 // A coordinator cannot know whether the owner of an idle group or transactional id will return. So by default no timer
 // deletes them. They go only when the broker needs their room, the longest idle first.
 import type { Ports } from '@moldau/base';
+import { HEAP_PERCENTS, shareBytes } from '@moldau/metadata';
 
 /** Whatever was used within this time stays. So a flood of new names cannot push out a program that merely pauses. */
 export const IDLE_MS_MIN: number = 7 * 86_400_000;
@@ -13,16 +14,6 @@ const TIME_NOTES_PER_EXPIRY = 100;
 
 type StateKind = 'offsets' | 'groups' | 'transactional ids' | 'share states';
 
-/**
- * The share of the heap for each kind of state. Each has its own, so that a flood of one does not stop the others. The rest
- * leaves room for the state of a broker that fails, which is loaded whatever its size.
- */
-const HEAP_SHARES: Readonly<Record<StateKind, number>> = {
-  offsets: 1 / 4,
-  groups: 1 / 8,
-  'transactional ids': 1 / 8,
-  'share states': 1 / 8,
-};
 const WARNING_INTERVAL_MS = 60_000;
 /** A budget is short above this share, at which the idle entries have gone, and for a while after a refusal. */
 const SHORT_SHARE = 0.95;
@@ -51,7 +42,7 @@ export class Budget {
   constructor(ports: Pick<Ports, 'clock' | 'logger'>, options: BudgetOptions) {
     this.#ports = ports;
     this.#options = options;
-    this.#bytesMax = Math.floor(options.heapBytes * HEAP_SHARES[options.kind]);
+    this.#bytesMax = shareBytes(options.heapBytes, HEAP_PERCENTS.broker[options.kind]);
   }
 
   /** The size above which idle entries go. */

@@ -1,6 +1,8 @@
 import { ByteReader, ByteWriter, MalformedBytesError, uuidFromBytes, uuidToBytes } from '@moldau/base';
+import { textBytes } from '@moldau/metadata';
 import { StoredRateWindow, type StoreRateWindowRequest } from '@moldau/proto';
 import type { RecordFormat } from '../runtime/coordinator-log.ts';
+import { Ledger } from '../runtime/ledger.ts';
 import { readString, string } from '../runtime/record-fields.ts';
 import { coordinatorKey, SHARE_RECORDS, type SharePartitionKey, type ShareRecord } from './share-records.ts';
 
@@ -16,6 +18,11 @@ const UUID_BYTES = 16;
 /** Most entries of a window. Its writer joins them into about a hundred. */
 const USES_MAX = 1000;
 const WRITER_LENGTH_MAX = 64;
+/** Heap of a window beside its names, and of one entry. */
+const WINDOW_BYTES = 500;
+const USE_BYTES = 64;
+/** A window counts with this many entries from its start, so that no budget must refuse its growth. */
+const USES_COUNTED_MIN = 102;
 
 export interface RateRecord {
   readonly kind: 'rate';
@@ -61,10 +68,10 @@ export type RateWrite = Pick<StoreRateWindowRequest, 'seenWriter' | 'seenSequenc
 /** The rate windows of one shard. Pure. */
 export class RateWindows {
   readonly #windows = new Map<string, { readonly key: SharePartitionKey; readonly value: StoredRateWindow }>();
+  readonly #ledger = new Ledger();
 
-  /** Whether the window exists, or there are fewer than this many. */
-  hasRoomFor(key: SharePartitionKey, countMax: number): boolean {
-    return this.#windows.size < countMax || this.#windows.has(coordinatorKey(key));
+  get bytes(): number {
+    return this.#ledger.bytes;
   }
 
   get(key: SharePartitionKey): StoredRateWindow | undefined {
@@ -79,8 +86,10 @@ export class RateWindows {
   }
 
   apply({ key, value }: RateRecord): void {
-    if (value === null) this.#windows.delete(coordinatorKey(key));
-    else this.#windows.set(coordinatorKey(key), { key, value });
+    const name = coordinatorKey(key);
+    if (value === null) this.#windows.delete(name);
+    else this.#windows.set(name, { key, value });
+    this.#ledger.set(name, value === null ? 0 : bytesOf(value) + textBytes(name) + textBytes(key.groupId));
   }
 
   /** Returns the deletions of the windows whose permits are all free again. */
@@ -91,5 +100,10 @@ export class RateWindows {
 
   clear(): void {
     this.#windows.clear();
+    this.#ledger.clear();
   }
+}
+
+function bytesOf({ uses }: StoredRateWindow): number {
+  return WINDOW_BYTES + USE_BYTES * Math.max(uses.length, USES_COUNTED_MIN);
 }

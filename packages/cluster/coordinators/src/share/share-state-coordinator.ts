@@ -60,6 +60,7 @@ export class ShareStateCoordinator {
     const context: ShareStateContext = {
       ...ports,
       settings,
+      budget: this.budget,
       hasRoom: () => this.shards.size < settings.statesMax && this.budget.admits(),
       partitionCount: (topicId) => topicById(topic.image, topicId)?.partitions.length,
       isDeleted: (topicId, leaderEpoch) =>

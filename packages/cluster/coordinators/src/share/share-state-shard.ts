@@ -1,6 +1,7 @@
 import { type ErrorCode, getOrCreate, type LeaderEpoch, type Offset } from '@moldau/base';
 import { textBytes } from '@moldau/metadata';
 import type { ShareEpochStart, StoredRateWindow } from '@moldau/proto';
+import type { Budget } from '../runtime/budget.ts';
 import type { CoordinatorPorts } from '../runtime/coordinator-log.ts';
 import { Ledger } from '../runtime/ledger.ts';
 import { Shard, type ShardPartition } from '../runtime/shard.ts';
@@ -12,13 +13,15 @@ import { ShareState, type ShareStateChange, type ShareStateValue, type Writer } 
 import type { StoredRecords } from './state-batch.ts';
 
 const EPOCH_END = 2 ** 31;
-/** Heap that a state takes beside the id of its group and its unfinished jobs, which their leader limits. */
+/** Heap that a state takes beside the id of its group and its unfinished jobs. */
 const STATE_BYTES = 1000;
 
 export interface ShareStateContext extends CoordinatorPorts {
   readonly settings: ShareSettings;
   /** Whether this broker may coordinate another state. */
   readonly hasRoom: () => boolean;
+  /** The budget of the states, and of the windows of rate limits. */
+  readonly budget: Budget;
   /** Returns the number of a topic's partitions, if this broker knows the topic. */
   readonly partitionCount: (topicId: string) => number | undefined;
   /**
@@ -64,7 +67,7 @@ export class ShareStateShard extends Shard<ShardRecord> {
   }
 
   get bytes(): number {
-    return this.#ledger.bytes;
+    return this.#ledger.bytes + this.#rates.bytes;
   }
 
   /** Returns the state to a new leader, and rejects the writes of earlier ones. Creates it if there is none. */
@@ -169,14 +172,13 @@ export class ShareStateShard extends Shard<ShardRecord> {
 
   /** Resolves when the window of a rate limit is replicated, or with the stored one that its writer has not seen. */
   async storeRate(key: SharePartitionKey, write: RateWrite): Promise<StoredRateWindow | ErrorCode | undefined> {
-    if (!this.#rates.hasRoomFor(key, this.#context.settings.statesMax)) return 'COORDINATOR_NOT_AVAILABLE';
+    if (this.#rates.get(key) === undefined && !this.#context.budget.admits()) return 'COORDINATOR_NOT_AVAILABLE';
     return this.#rates.conflict(key, write) ?? (await this.#write(key, { kind: 'rate', key, value: write.window }));
   }
 
-  /** Stores the window that a queue has had in another cluster or topic. */
-  async replaceRate(key: SharePartitionKey, value: StoredRateWindow): Promise<ErrorCode | undefined> {
-    if (!this.#rates.hasRoomFor(key, this.#context.settings.statesMax)) return 'COORDINATOR_NOT_AVAILABLE';
-    return await this.#write(key, { kind: 'rate', key, value });
+  /** Stores the window that a queue has had in another cluster or topic. It comes with a state, which asks for room. */
+  replaceRate(key: SharePartitionKey, value: StoredRateWindow): Promise<ErrorCode | undefined> {
+    return this.#write(key, { kind: 'rate', key, value });
   }
 
   /** Returns the window of a rate limit, unless all its permits are free again. */
@@ -279,11 +281,15 @@ export class ShareStateShard extends Shard<ShardRecord> {
     else if (entry !== undefined) entry.state.apply({ kind, part, value });
     // An update without a snapshot remains of a deleted state.
     else if (kind === 'snapshot') this.#add(name, { key, state: new ShareState(value), isOrphan: false });
+    const state = this.#states.get(name)?.state;
+    this.#ledger.set(
+      name,
+      state === undefined ? 0 : STATE_BYTES + textBytes(name) + textBytes(key.groupId) + state.jobBytes,
+    );
   }
 
   #add(name: string, entry: StateEntry): void {
     this.#states.set(name, entry);
-    this.#ledger.set(name, STATE_BYTES + textBytes(name) + textBytes(entry.key.groupId));
     getOrCreate(this.#statesByGroup, entry.key.groupId, () => new Set()).add(entry);
   }
 
@@ -291,7 +297,6 @@ export class ShareStateShard extends Shard<ShardRecord> {
     const entry = this.#states.get(name);
     if (entry === undefined) return;
     this.#states.delete(name);
-    this.#ledger.set(name, 0);
     const ofGroup = this.#statesByGroup.get(entry.key.groupId);
     ofGroup?.delete(entry);
     if (ofGroup?.size === 0) this.#statesByGroup.delete(entry.key.groupId);

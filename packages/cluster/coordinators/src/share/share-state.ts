@@ -18,8 +18,12 @@ const UPDATE_BATCHES_MIN = 16;
 /** Size in batches from which a state has an update in parts, and their maximum number. */
 const PARTED_BATCHES_MIN = 1000;
 const PARTS_MAX = 64;
+/** Most batches of finished jobs that a quiet state keeps. */
+const OUTLIVED_BATCHES_MAX = 64;
 /** About the size of a stored batch without lists. */
 const BATCH_BYTES = 40;
+/** Heap of a batch, of one of its lists beside the bytes, and of a number of the fates. */
+const HEAP_BYTES = { batch: 150, list: 200, fate: 8 };
 const SNAPSHOT_EPOCH_END = 2 ** 16;
 
 /** The position of the last writer. A write must be newer. */
@@ -56,6 +60,8 @@ export class ShareState {
   /** The snapshot, with all parts of the update but the last. */
   #snapshot: ShareStateValue;
   #snapshotSize: number;
+  /** The heap of its jobs, once that was asked for. */
+  #snapshotBytes: number | undefined;
   /** All changes since then. */
   #update: ShareStateValue;
   /** The number of the parts before {@link #update}, and their size in batches. */
@@ -78,6 +84,12 @@ export class ShareState {
       fates,
       batches: this.#overSnapshot(this.#update.batches, this.#update.startOffset),
     };
+  }
+
+  /** The heap that the batches and the fates take. It counts for the budget, but no change of a state is refused. */
+  get jobBytes(): number {
+    this.#snapshotBytes ??= jobBytesOf(this.#snapshot);
+    return this.#snapshotBytes + jobBytesOf(this.#update);
   }
 
   /** The whole state for a leader with this epoch. The workers of a restored cluster have none of its locks. */
@@ -133,7 +145,7 @@ export class ShareState {
     const updateBatchesMax = Math.max(UPDATE_BATCHES_MIN, Math.sqrt((stateSize * changeSize) / partsMax));
     const known = this.#epochsOf(leaderEpoch);
     const epochs = known ?? opened;
-    if (epochs === known && stateEpoch === this.#snapshot.stateEpoch) {
+    if (epochs === known && stateEpoch === this.#snapshot.stateEpoch && !this.#isOutlived(startOffset)) {
       const { parts: part, size: closedSize } = this.#closed;
       const size = sizeInBatches(update) + fateBatches(value);
       if (size <= updateBatchesMax)
@@ -182,6 +194,7 @@ export class ShareState {
   apply({ kind, part = 0, value }: ShareStateChange): void {
     if (kind === 'snapshot') {
       this.#snapshot = value;
+      this.#snapshotBytes = undefined;
       this.#snapshotSize = sizeInBatches(value.batches);
       this.#hasUpdate = false;
       this.#closed = { parts: 0, size: 0 };
@@ -191,12 +204,19 @@ export class ShareState {
         const { batches, fates } = this.value;
         const size = this.#closed.size + sizeInBatches(this.#update.batches) + fateBatches(this.#update);
         this.#snapshot = { ...this.#snapshot, batches, fates };
+        this.#snapshotBytes = undefined;
         this.#closed = { parts: part, size };
       }
       // The record of an update contains no state epoch, because a new one begins with a snapshot.
       this.#update = { ...value, stateEpoch: this.#snapshot.stateEpoch };
       this.#hasUpdate = true;
     }
+  }
+
+  /** Whether the start offset has passed nearly all of a large snapshot. Only the next one frees its memory. */
+  #isOutlived(startOffset: Offset): boolean {
+    const { batches } = this.#snapshot;
+    return batches.length > OUTLIVED_BATCHES_MAX && (batches.at(-UPDATE_BATCHES_MIN)?.end ?? 0) <= startOffset;
   }
 
   /** A restore point may have the state of a slightly later epoch than the log. */
@@ -274,9 +294,21 @@ function sizeInBatches(batches: readonly StateBatch[]): number {
   return batches.length + listBytes / BATCH_BYTES;
 }
 
+function jobBytesOf({ batches, fates }: StoredRecords): number {
+  const listBytes = (list: Uint8Array | undefined): number => (list === undefined ? 0 : HEAP_BYTES.list + list.length);
+  let bytes = HEAP_BYTES.fate * fateCount({ fates });
+  for (const { waitingList, retryList } of batches)
+    bytes += HEAP_BYTES.batch + listBytes(waitingList) + listBytes(retryList);
+  return bytes;
+}
+
+function fateCount({ fates }: Pick<StoredRecords, 'fates'>): number {
+  return fates === undefined ? 0 : fates.failed.length + fates.cancelled.length + fates.expired.length;
+}
+
 /** Returns the number of batches that take about as many bytes as the fates. */
-function fateBatches({ fates }: Pick<StoredRecords, 'fates'>): number {
-  return fates === undefined ? 0 : (fates.failed.length + fates.cancelled.length + fates.expired.length) / 8;
+function fateBatches(records: Pick<StoredRecords, 'fates'>): number {
+  return fateCount(records) / 8;
 }
 
 function isSameState(left: StateBatch, right: StateBatch): boolean {

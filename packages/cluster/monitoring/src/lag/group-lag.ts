@@ -1,6 +1,15 @@
 import { getOrCreate, type NodeId, type Offset, type Ports, type TopicId, yieldToIo } from '@moldau/base';
 import { BrokerChannels, type GroupProgress } from '@moldau/coordinators';
-import { type ClusterImage, dormantAfterMs, normalWaitMs, type PartitionState, topicByName } from '@moldau/metadata';
+import {
+  type ClusterImage,
+  dormantAfterMs,
+  HEAP_BYTES_DEFAULT,
+  HEAP_PERCENTS,
+  normalWaitMs,
+  type PartitionState,
+  shareBytes,
+  topicByName,
+} from '@moldau/metadata';
 import type { Backlog, LagPosition } from '@moldau/proto';
 import type { GroupPositions, Position } from './lag-metrics.ts';
 import { NO_RECORD, TIME_UNKNOWN } from './lag-protocol.ts';
@@ -16,6 +25,8 @@ import { LeaderQueries } from './leader-queries.ts';
 
 /** Maximum number of committed offsets in one scrape. The lag of further groups is unknown. */
 const OFFSETS_MAX = 200_000;
+/** Heap for the lag of one offset, and for what the rules of problems remember of it. */
+const OFFSET_BYTES = 700;
 /** Offsets that are copied in one turn of the event loop. They take a few milliseconds. */
 const OFFSETS_PER_TURN = 5_000;
 /** Time after which a scrape sends no more requests to leaders. */
@@ -68,12 +79,14 @@ export class GroupLag {
   readonly #ports: LagPorts;
   readonly #image: () => ClusterImage;
   readonly #channels: BrokerChannels;
+  readonly #offsetsMax: number;
   /** The committed offsets of the previous measurement. They serve as a cache of the records' timestamps. */
   #last: Positions = new Map();
   #isClosed = false;
 
-  constructor(ports: LagPorts, nodeId: NodeId, image: () => ClusterImage) {
+  constructor(ports: LagPorts, nodeId: NodeId, image: () => ClusterImage, heapBytes: number = HEAP_BYTES_DEFAULT) {
     this.#ports = ports;
+    this.#offsetsMax = Math.min(OFFSETS_MAX, shareBytes(heapBytes, HEAP_PERCENTS.broker.lags) / OFFSET_BYTES);
     this.#image = image;
     this.#channels = new BrokerChannels(ports, { purpose: 'lag', clientId: `broker-${nodeId}` }, (id) => {
       const broker = image().brokers.get(id);
@@ -127,7 +140,7 @@ export class GroupLag {
     for (const group of progress) {
       const { length } = group.offsets;
       if (group.idleMs > 0 && group.idleMs >= dormantAfterMs(normalWaitMs(image, group.groupId))) idle.push(group);
-      else if (copied + length > OFFSETS_MAX) skipped += length;
+      else if (copied + length > this.#offsetsMax) skipped += length;
       else {
         copied += length;
         groups.push(addGroupPositions(group, image, positions, false));
@@ -136,7 +149,7 @@ export class GroupLag {
     }
     const dormant: GroupPositions[] = [];
     for (const group of idle) {
-      const offsets = copied + group.offsets.length > OFFSETS_MAX ? [] : group.offsets;
+      const offsets = copied + group.offsets.length > this.#offsetsMax ? [] : group.offsets;
       copied += offsets.length;
       dormant.push(addGroupPositions({ ...group, offsets }, image, positions, true));
       if (endsTurn(group)) await yieldToIo(this.#ports.timers);

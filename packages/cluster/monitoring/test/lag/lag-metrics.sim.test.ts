@@ -3,6 +3,7 @@ import { GroupWorld } from '@moldau/broker/test-support';
 import { ApiService, CoordinationService, LagService } from '@moldau/proto';
 import { BatchBuilder } from '@moldau/records';
 import { expect, test } from 'vitest';
+import { GroupLag } from '../../src/lag/group-lag.ts';
 import { LeaderQueries } from '../../src/lag/leader-queries.ts';
 
 const RECORDS = 'kafka_consumergroup_lag';
@@ -224,4 +225,14 @@ test('disk metrics: an idle broker notices a changed disk at the next scrape', a
   expect(size()).not.toBe(2 ** 40);
   await world.run(100);
   expect(size()).toBe(2 ** 40);
+});
+
+test('lag: that of groups beyond their share of the heap is unknown', async () => {
+  const world = new LagWorld('lag heap');
+  await world.openWith(1);
+  const { groups } = world.broker(1);
+  for (const groupId of ['a', 'b', 'c']) await world.settle(world.commit(groups, groupId, 0));
+  const lag = new GroupLag(world.client, 1, () => world.controller.image, 30_000);
+  expect(await world.settle(lag.measure(groups.progress()))).toMatchObject({ groups: [{}, {}], skipped: 1 });
+  lag.close();
 });

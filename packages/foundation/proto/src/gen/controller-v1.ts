@@ -161,7 +161,7 @@ export interface HeartbeatRequest {
   readonly space: SpaceReport | undefined;
   /** The replication factors that the settings of the broker give to the topics of its coordinators. */
   readonly internalFactors: readonly TopicFactor[];
-  /** The limit of the broker's heap; 0 if unknown. */
+  /** The heap that the broker divides into budgets; 0 if unknown. */
   readonly heapBytes: number;
   /** The ids of the data directories that reject records for lack of space. */
   readonly fullDirectoryIds: readonly string[];

@@ -377,7 +377,7 @@ const SHARE_GROUPS: readonly ConfigDefinition[] = [
     'group.share.delayed.max.bytes',
     int(65_536, 2_147_483_647),
     '268435456',
-    'Memory of this broker for the jobs of all queues that wait for their time or a retry. At the limit, queues with many such jobs get no newer ones until some are done.',
+    'Memory of this broker for the jobs of all queues that wait for their time or a retry. At the limit, queues with many such jobs get no newer ones until some are done. With a heap below 1 GiB, the default is less.',
   ),
   ofNode(
     'share.coordinator.write.timeout.ms',

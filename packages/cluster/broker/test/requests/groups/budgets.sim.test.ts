@@ -1,18 +1,28 @@
 import { errorCodeFromNumber } from '@moldau/base';
 import { alterShareGroupOffsets, consumerGroupHeartbeat, deleteGroups, offsetCommit } from '@moldau/kafka-protocol';
-import { ApiService, DescribeProblemsRequest } from '@moldau/proto';
+import { HEAP_PERCENTS } from '@moldau/metadata';
+import {
+  ApiService,
+  DescribeProblemsRequest,
+  ShareCoordinationService,
+  ShareStateBatch,
+  WriteShareStateRequest,
+} from '@moldau/proto';
 import { expect, test } from 'vitest';
 import { GroupWorld } from '../../support/group-world.ts';
 
-/** It has 256 KiB for offsets, and 128 KiB each for groups, transactional ids and share states. */
-const HEAP_BYTES = 1024 * 1024;
+/** Returns the heap of which this kind of state may take 128 KiB. */
+function heapFor(kind: keyof typeof HEAP_PERCENTS.broker): number {
+  return Math.ceil((128 * 1024 * 100) / HEAP_PERCENTS.broker[kind]);
+}
+
 const LONG = 'x'.repeat(4000);
 
 class World extends GroupWorld {
-  static async open(seed: string): Promise<World> {
+  static async open(seed: string, heapBytes: number): Promise<World> {
     const world = new World(seed);
     await world.openWith(1);
-    await world.restart(HEAP_BYTES);
+    await world.restart(heapBytes);
     return world;
   }
 
@@ -27,6 +37,13 @@ class World extends GroupWorld {
     const topics = [{ name: 't', partitions: [{ partitionIndex, committedOffset: 7, committedMetadata }] }];
     const response = await this.kafka(1).ask(offsetCommit, 8, { groupId, topics });
     return nameOf(response.topics[0]?.partitions[0]?.errorCode);
+  }
+
+  /** Creates the state of a share group. The first request only creates the topic of the states. */
+  async startShareGroup(groupId: string, partitionIndex = 0): Promise<string> {
+    const topics = [{ topicName: 't', partitions: [{ partitionIndex, startOffset: 0 }] }];
+    const { errorCode, responses } = await this.kafka(1).ask(alterShareGroupOffsets, 0, { groupId, topics });
+    return nameOf(errorCode || responses[0]?.partitions[0]?.errorCode);
   }
 
   async delete(groupId: string): Promise<string> {
@@ -48,7 +65,7 @@ async function fill(request: (at: number) => Promise<string | undefined>): Promi
 }
 
 test('budgets: offsets are refused when they fill their share of the heap, and fit again after a deletion', async () => {
-  const world = await World.open('offsets');
+  const world = await World.open('offsets', 2 * heapFor('offsets'));
   expect(await world.store('small', '9')).toBe('none');
   expect(await fill((at) => world.store(`g${at}`, LONG))).toEqual([31, 'INVALID_COMMIT_OFFSET_SIZE']);
   expect(world.ring.events().findLast(({ level }) => level === 'warn')?.fields).toMatchObject({
@@ -62,7 +79,7 @@ test('budgets: offsets are refused when they fill their share of the heap, and f
 });
 
 test('budgets: offsets beyond the budget are loaded, and can be committed again', async () => {
-  const world = await World.open('smaller heap');
+  const world = await World.open('smaller heap', 2 * heapFor('offsets'));
   for (const groupId of ['a', 'b', 'c']) await world.store(groupId, LONG);
   await world.store('small', '9');
   await world.restart(1024);
@@ -72,14 +89,14 @@ test('budgets: offsets beyond the budget are loaded, and can be committed again'
 });
 
 test('budgets: groups with long ids are refused, although their offsets are small', async () => {
-  const world = await World.open('long ids');
+  const world = await World.open('long ids', heapFor('groups'));
   expect(await fill((at) => world.store(`${at}${LONG}`, ''))).toEqual([13, 'INVALID_COMMIT_OFFSET_SIZE']);
   expect(await world.delete(`0${LONG}`)).toBe('none');
   expect(await world.store(`next${LONG}`, '')).toBe('none');
 });
 
 test('budgets: new members of either protocol are refused, and those that are there go on', async () => {
-  const world = await World.open('members');
+  const world = await World.open('members', heapFor('groups'));
   const { groups } = world.broker(1);
   const protocols = [{ name: 'range', metadata: new Uint8Array(50_000) }];
   const join = (groupId: string, more = {}) => world.settle(world.join(groups, groupId, { protocols, ...more }));
@@ -101,7 +118,7 @@ test('budgets: new members of either protocol are refused, and those that are th
 });
 
 test('budgets: new transactional ids are refused, and known ones go on, also beyond the budget', async () => {
-  const world = await World.open('transactions');
+  const world = await World.open('transactions', heapFor('transactional ids'));
   const initialize = async (id: string): Promise<string | undefined> =>
     (await world.settle(world.broker(1).transactions.initialize(id, { timeoutMs: 1000, current: undefined }))).error;
   await world.settle(world.broker(1).transactions.find('x'));
@@ -112,7 +129,7 @@ test('budgets: new transactional ids are refused, and known ones go on, also bey
 });
 
 test('budgets: open transactions count, also after a restart, and a small one always goes on', async () => {
-  const world = await World.open('open transactions');
+  const world = await World.open('open transactions', heapFor('transactional ids'));
   const many = Array.from({ length: 2_000 }, (_, partition) => ({ topic: 't', partition }));
   const open = async (id: string, partitions: typeof many): Promise<string | undefined> => {
     const { transactions } = world.broker(1);
@@ -122,27 +139,69 @@ test('budgets: open transactions count, also after a restart, and a small one al
   await world.settle(world.broker(1).transactions.find('x'));
   await world.run(1000);
   expect([await open('a', many), await open('b', many)]).toEqual([undefined, undefined]);
-  await world.restart(HEAP_BYTES);
+  await world.restart(heapFor('transactional ids'));
   expect([await open('c', many), await open('c', many.slice(0, 1))]).toEqual(['TRANSACTION_ABORTABLE', undefined]);
 });
 
 test('budgets: states of share groups are refused, and fit again after a deletion', async () => {
-  const world = await World.open('share states');
-  const start = async (groupId: string): Promise<string> => {
-    const topics = [{ topicName: 't', partitions: [{ partitionIndex: 0, startOffset: 0 }] }];
-    const { errorCode, responses } = await world.kafka(1).ask(alterShareGroupOffsets, 0, { groupId, topics });
-    return nameOf(errorCode || responses[0]?.partitions[0]?.errorCode);
-  };
-  // The first request creates the topic of the states.
-  await start(`0${LONG}`);
+  const world = await World.open('share states', heapFor('share states'));
+  const start = (at: number): Promise<string> => world.startShareGroup(`${at >> 1}${LONG}`, at % 2);
+  await start(0);
   await world.run(1000);
-  expect(await fill((at) => start(`${at}${LONG}`))).toEqual([8, 'COORDINATOR_NOT_AVAILABLE']);
+  expect(await fill(start)).toEqual([8, 'COORDINATOR_NOT_AVAILABLE']);
   expect(await world.delete(`0${LONG}`)).toBe('none');
-  expect(await start(`8${LONG}`)).toBe('none');
+  expect(await start(8)).toBe('none');
+});
+
+test('budgets: new windows of rate limits are refused, and stored ones go on, also beyond the budget', async () => {
+  const world = await World.open('rate windows', heapFor('share states'));
+  const store = async (groupId: string, sequence = 1): Promise<string> => {
+    const channel = world.client.rpc.connect('broker-1:19100', { purpose: 'client', clientId: 'test' });
+    const window = { writer: 'w', sequence, uses: [{ atMs: 1, count: 1 }], expiresMs: 2 ** 50 };
+    const request = { groupId, topicId: world.topicId, window, seenWriter: '', seenSequence: 0 };
+    const stored = channel.call(ShareCoordinationService.storeRateWindow, request, { timeoutMs: 5_000 });
+    return nameOf((await world.settle(stored)).errorCode);
+  };
+  await world.startShareGroup('q');
+  await world.run(1000);
+  expect(await fill((at) => store(`q${at}`))).toEqual([19, 'COORDINATOR_NOT_AVAILABLE']);
+  expect(await world.startShareGroup('other')).toBe('COORDINATOR_NOT_AVAILABLE');
+  await world.restart(1024);
+  expect([await store('q0', 2), await store('new')]).toEqual(['none', 'COORDINATOR_NOT_AVAILABLE']);
+});
+
+test('budgets: the unfinished jobs of a share state count, and are stored beyond the budget', async () => {
+  const world = await World.open('jobs', heapFor('share states'));
+  await world.startShareGroup('q');
+  await world.run(1000);
+  expect(await world.startShareGroup('q')).toBe('none');
+  const key = { groupId: 'q', topicId: world.topicId, partition: 0 };
+  const channel = world.client.rpc.connect('broker-1:19100', { purpose: 'client', clientId: 'test' });
+  const options = { timeoutMs: 5_000 };
+  const opened = channel.call(ShareCoordinationService.openShareState, { ...key, leaderEpoch: 9, epochs: [] }, options);
+  const { stateEpoch } = await world.settle(opened);
+  const write = async (sequence: number, startOffset: number): Promise<string> => {
+    const batches = Array.from({ length: 1000 }, (_, at) =>
+      ShareStateBatch.create({ firstOffset: 2 * at, endOffset: 2 * at + 1, state: 'acknowledged' }),
+    );
+    const request = WriteShareStateRequest.create({
+      ...key,
+      stateEpoch,
+      leaderEpoch: 9,
+      sequence,
+      startOffset,
+      batches,
+    });
+    return nameOf(
+      (await world.settle(channel.call(ShareCoordinationService.writeShareState, request, options))).errorCode,
+    );
+  };
+  expect([await write(2, 0), await world.startShareGroup('other')]).toEqual(['none', 'COORDINATOR_NOT_AVAILABLE']);
+  expect([await write(3, 2000), await world.startShareGroup('other')]).toEqual(['none', 'none']);
 });
 
 test('budgets: one that refuses is a problem, until there is room again', async () => {
-  const world = await World.open('problem');
+  const world = await World.open('problem', 2 * heapFor('offsets'));
   const summaries = async (): Promise<string[]> => {
     const channel = world.client.rpc.connect('broker-1:19100', { purpose: 'client', clientId: 'test' });
     const asked = channel.call(ApiService.describeProblems, DescribeProblemsRequest.create({}), { timeoutMs: 20_000 });
