@@ -1,4 +1,5 @@
 import { exponentialBackoffMs, present } from '@moldau/base';
+import { gapsAfterRound } from './clock-jumps.ts';
 import type { Definition, Progress } from './schedule-records.ts';
 import type { ScheduleTable } from './schedule-table.ts';
 import type { SkippedTicks } from './schedule-types.ts';
@@ -118,16 +119,22 @@ export class RoundPlanner {
   }
 
   #partOf(name: string, definition: Definition, jobsMax: number): RoundPart {
-    const resumedMs = this.#table.wronglySkippedMs(name);
-    const [firstMs, nowMs] = [resumedMs ?? this.#table.nextTickMs(name), this.#table.clockMs];
+    const moved = this.#table.afterJump(name);
+    if (moved !== undefined) return { name, definition, ticksMs: [], skipped: undefined, progress: moved };
+    const [firstMs, nowMs] = [this.#table.nextTickMs(name), this.#table.clockMs];
     const isExcused = firstMs >= this.#excused.fromMs && nowMs <= this.#excused.untilMs;
     const due = dueTicks(isExcused ? { ...definition, missed: 'all' } : definition, { firstMs, nowMs });
     const ticksMs = due.ticksMs.slice(0, jobsMax);
     const before = this.#table.progress(name);
+    const throughMs = present(ticksMs.at(-1) ?? due.skipped?.lastMs, 'a tick of a due schedule');
+    const ifAhead = (timeMs = 0): number | undefined => (timeMs > throughMs ? timeMs : undefined);
     const progress = {
-      throughMs: present(ticksMs.at(-1) ?? due.skipped?.lastMs, 'a tick of a due schedule'),
+      throughMs,
       lastTickMs: ticksMs.at(-1) ?? before?.lastTickMs,
-      skipped: due.skipped ?? (resumedMs === undefined ? before?.skipped : undefined),
+      skipped: due.skipped ?? before?.skipped,
+      gaps: gapsAfterRound(before?.gaps, { firstMs, nowMs }),
+      leftMs: ifAhead(before?.leftMs),
+      ignoredSinceMs: ifAhead(before?.ignoredSinceMs),
     };
     return { name, definition, ticksMs, skipped: due.skipped, progress };
   }
@@ -136,7 +143,7 @@ export class RoundPlanner {
     const { retryAtMs = 0 } = this.#refusals.get(name) ?? {};
     // A wait that is longer than any back-off began before the clock was set back.
     const waitsUntilMs = retryAtMs - this.#table.clockMs > RETRY.msMax ? 0 : retryAtMs;
-    return Math.max(this.#table.wronglySkippedMs(name) ?? this.#table.nextTickMs(name), waitsUntilMs);
+    return Math.max(this.#table.afterJump(name) === undefined ? this.#table.nextTickMs(name) : 0, waitsUntilMs);
   }
 
   #refusalCount(name: string): number {

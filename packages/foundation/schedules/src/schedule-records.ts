@@ -2,7 +2,7 @@
  * The records of the topic `QUEUE.schedules`. Keys are text. Values are JSON with `"version": 1`, and bytes in them are base64.
  *
  *     schedule/NAME   topic, cron and timeZone or everyMs, missed, key, value, partitionKey?, sinceMs?
- *     progress/NAME   throughMs, lastTickMs?, skippedFirstMs?, skippedLastMs?
+ *     progress/NAME   throughMs, lastTickMs?, skippedFirstMs?, skippedLastMs?, gaps? (pairs of times), leftMs?, ignoredSinceMs?
  *     clock           no fields. Its append time is a reading of the cluster's clock
  *     round           no fields. The first record of each transaction
  *
@@ -42,6 +42,12 @@ export interface Progress {
   readonly throughMs: number;
   readonly lastTickMs?: number | undefined;
   readonly skipped?: SkippedTicks | undefined;
+  /** The latest long times in which the schedule did not run, the oldest first. This and the rest are for `clock-jumps.ts`. */
+  readonly gaps?: readonly SkippedTicks[] | undefined;
+  /** How far the schedule had got when it last went back. */
+  readonly leftMs?: number | undefined;
+  /** A `sinceMs` of the definition before which the schedule has gone back. */
+  readonly ignoredSinceMs?: number | undefined;
 }
 
 export interface ScheduleRecord {
@@ -95,9 +101,10 @@ export function definitionRecord(name: string, definition: Definition | null): S
 /** Returns the record that stores a progress; with null, the one that deletes it. */
 export function progressRecord(name: string, progress: Progress | null): ScheduleRecord {
   if (progress === null) return record(`progress/${name}`, null);
-  const { throughMs, lastTickMs, skipped } = progress;
+  const { throughMs, lastTickMs, skipped, leftMs, ignoredSinceMs } = progress;
+  const gaps = progress.gaps?.map(({ firstMs, lastMs }) => [firstMs, lastMs]);
   const fields = { throughMs, lastTickMs, skippedFirstMs: skipped?.firstMs, skippedLastMs: skipped?.lastMs };
-  return record(`progress/${name}`, fields);
+  return record(`progress/${name}`, { ...fields, gaps, leftMs, ignoredSinceMs });
 }
 
 export function decodeKey(key: Uint8Array | null): { readonly kind: string; readonly name: string } {
@@ -122,7 +129,7 @@ export function decodeDefinition(value: Uint8Array): Definition | string {
       key: bytes('key'),
       value: bytes('value'),
       partitionKey: fields.has('partitionKey') ? base64Decode(text(fields, 'partitionKey')) : undefined,
-      sinceMs: fields.has('sinceMs') ? time(fields, 'sinceMs') : undefined,
+      sinceMs: optionalTime(fields, 'sinceMs'),
     };
     return timingProblem(timing) ?? definition;
   });
@@ -132,10 +139,13 @@ export function decodeDefinition(value: Uint8Array): Definition | string {
 export function decodeProgress(value: Uint8Array): Progress | string {
   return decode(value, (fields) => ({
     throughMs: time(fields, 'throughMs'),
-    lastTickMs: fields.has('lastTickMs') ? time(fields, 'lastTickMs') : undefined,
+    lastTickMs: optionalTime(fields, 'lastTickMs'),
     skipped: fields.has('skippedFirstMs')
       ? { firstMs: time(fields, 'skippedFirstMs'), lastMs: time(fields, 'skippedLastMs') }
       : undefined,
+    gaps: fields.has('gaps') ? ranges(fields, 'gaps') : undefined,
+    leftMs: optionalTime(fields, 'leftMs'),
+    ignoredSinceMs: optionalTime(fields, 'ignoredSinceMs'),
   }));
 }
 
@@ -167,7 +177,23 @@ function text(fields: Fields, name: string): string {
 }
 
 function time(fields: Fields, name: string): number {
-  const value = fields.get(name);
+  return checkedTime(fields.get(name), name);
+}
+
+function optionalTime(fields: Fields, name: string): number | undefined {
+  return fields.has(name) ? time(fields, name) : undefined;
+}
+
+function ranges(fields: Fields, name: string): SkippedTicks[] {
+  const pairs = fields.get(name);
+  if (!Array.isArray(pairs)) throw invalidField(name);
+  return pairs.map((pair: unknown) => {
+    if (!Array.isArray(pair)) throw invalidField(name);
+    return { firstMs: checkedTime(pair[0], name), lastMs: checkedTime(pair[1], name) };
+  });
+}
+
+function checkedTime(value: unknown, name: string): number {
   if (typeof value === 'number' && isValidTimestamp(value)) return value;
   throw invalidField(name);
 }

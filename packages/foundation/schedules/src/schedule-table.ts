@@ -1,5 +1,6 @@
 import { getOrCreate, type Timers, yieldToIo } from '@moldau/base';
 import type { RecordData } from '@moldau/records';
+import { doneThroughMs, progressAfterJump } from './clock-jumps.ts';
 import { cronWarnings } from './cron-warnings.ts';
 import { type Definition, decodeDefinition, decodeKey, decodeProgress, type Progress } from './schedule-records.ts';
 import type { ScheduleDescription } from './schedule-types.ts';
@@ -24,7 +25,7 @@ export class ScheduleTable {
   readonly #sizes = new Map<string, number>();
   /** The definitions by name. A string in place of one says why it cannot be read. */
   readonly #definitions = new Map<string, (Definition & { readonly sinceMs: number }) | string>();
-  readonly #progress = new Map<string, Progress & { readonly writtenMs: number; readonly damage?: string }>();
+  readonly #progress = new Map<string, Progress & { readonly damage?: string }>();
   readonly #nextTicksMs = new Map<string, number>();
 
   apply({ key, value, timestamp }: Pick<RecordData, 'key' | 'value'> & { readonly timestamp: number }): void {
@@ -70,20 +71,14 @@ export class ScheduleTable {
     const definition = this.definition(name);
     if (definition === undefined) return Infinity;
     return getOrCreate(this.#nextTicksMs, name, () =>
-      tickAfter(definition.timing, Math.max(definition.sinceMs, this.progress(name)?.throughMs ?? 0)),
+      tickAfter(definition.timing, doneThroughMs(definition, this.progress(name))),
     );
   }
 
-  /**
-   * Returns the first tick that a clock has skipped while it was ahead; undefined if there is none. That shows in progress
-   * from the future whose skipped ticks have not passed. They have made no jobs, so the schedule goes on with them.
-   */
-  wronglySkippedMs(name: string): number | undefined {
-    const { skipped, writtenMs = 0 } = this.#progress.get(name) ?? {};
+  /** See {@link progressAfterJump}. */
+  afterJump(name: string): Progress | undefined {
     const definition = this.definition(name);
-    if (skipped === undefined || definition === undefined) return undefined;
-    if (writtenMs <= this.clockMs + LATE_MS_MAX || skipped.lastMs < this.clockMs - LATE_MS_MAX) return undefined;
-    return tickAfter(definition.timing, Math.max(definition.sinceMs, skipped.firstMs - 1));
+    return definition && progressAfterJump(definition, this.progress(name), this.clockMs);
   }
 
   /** Computes the next ticks that are not known yet. Thousands at once would block the process. */
@@ -158,8 +153,7 @@ export class ScheduleTable {
   #advance(name: string, progress: Progress | string | null, appendMs: number): void {
     if (progress === null) this.#progress.delete(name);
     // A record covers no tick after its own time, so no tick is repeated.
-    else if (typeof progress === 'string')
-      this.#progress.set(name, { throughMs: appendMs, writtenMs: appendMs, damage: progress });
-    else this.#progress.set(name, { ...progress, writtenMs: appendMs });
+    else if (typeof progress === 'string') this.#progress.set(name, { throughMs: appendMs, damage: progress });
+    else this.#progress.set(name, progress);
   }
 }

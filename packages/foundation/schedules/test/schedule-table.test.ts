@@ -3,6 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { RoundPlanner } from '../src/round-planner.ts';
 import { definitionRecord, progressRecord } from '../src/schedule-records.ts';
 import { ScheduleTable } from '../src/schedule-table.ts';
+import { runRounds } from './run-rounds.ts';
 import { unixMsOf } from './unix-ms.ts';
 
 // Samples of version 1. Every later client must read them.
@@ -112,9 +113,7 @@ describe('the planner of rounds', () => {
   ])('knows whether a tick is due when the clock %s', (_, now, ticks) => {
     const table = tableOf(['schedule/a', NIGHTLY, 0], ['progress/a', PROGRESS, unixMsOf('2025-01-03T09:00Z')]);
     table.clockMs = unixMsOf(now);
-    expect(new RoundPlanner(table).plan().map(({ progress }) => progress)).toEqual(
-      ticks.map(unixMsOf).map((tickMs) => ({ throughMs: tickMs, lastTickMs: tickMs })),
-    );
+    expect(runRounds(table)).toEqual(ticks.map(unixMsOf));
   });
 
   test('spreads large jobs over rounds, and skips none', () => {

@@ -142,7 +142,7 @@ export class QueueScheduler {
     this.#oldest = { schedule: '', sinceMs: Infinity };
     this.#damaged = undefined;
     for (const schedule of table.names()) {
-      const sinceMs = table.wronglySkippedMs(schedule) ?? table.nextTickMs(schedule);
+      const sinceMs = table.nextTickMs(schedule);
       if (sinceMs < this.#oldest.sinceMs) this.#oldest = { schedule, sinceMs };
       if (table.definition(schedule) === undefined) this.#damaged ??= schedule;
     }

@@ -5,6 +5,7 @@ import { expect, test } from 'vitest';
 
 const beats = defineQueue('beats', { value: string(), partitions: 2, replicationFactor: 3 });
 const EVERY_MS = 10_000;
+const YEAR_TICKS = (365 * 86_400_000) / EVERY_MS;
 
 async function scheduled(missed: MissedTicks) {
   const world = await QueueWorld.create(missed, {});
@@ -78,5 +79,14 @@ test.each([365, -1])('ticks: go on after the clocks were wrong by %i days, and n
   await pass(1);
   moveClocks(0);
   await pass(4);
-  expect([ran.filter((tick) => tick < 100), problems()]).toEqual([[0, 1, 2, 3, 4], []]);
+  expect([ran.filter((tick) => tick >= 0 && tick < 100), problems()]).toEqual([[0, 1, 2, 3, 4], []]);
+});
+
+test('ticks: begin at once if their schedule was set while the clocks were a year ahead', async () => {
+  const { world, ran, work, pass, problems } = await scheduled('all');
+  work();
+  await pass(0);
+  for (const id of [1, 2, 3]) world.node(id).process.wallOffsetMs = -YEAR_TICKS * EVERY_MS;
+  await pass(3);
+  expect([ran, problems()]).toEqual([[0, 1 - YEAR_TICKS, 2 - YEAR_TICKS, 3 - YEAR_TICKS], []]);
 });
