@@ -58,6 +58,8 @@ export interface KeepRules {
    * of expiry). Default: no limit.
    */
   readonly cleanableEnd?: Offset;
+  /** Tombstones and markers below this offset have had their time, whatever their delete horizons say. Default 0. */
+  readonly servedEnd?: Offset;
   readonly guard: TombstoneGuard;
   /** Called with the offset of each tombstone and marker that is dropped because it has expired. */
   readonly onPurged?: (offset: Offset) => void;
@@ -180,6 +182,11 @@ function isHeld(header: BatchHeader, { cleanableEnd = Infinity }: KeepRules): bo
   return batchEndOffset(header) > cleanableEnd;
 }
 
+function hasExpired(header: BatchHeader, rules: KeepRules): boolean {
+  const horizonMs = ownHorizonMs(header, rules);
+  return horizonMs !== undefined && (horizonMs <= rules.nowMs || batchEndOffset(header) <= (rules.servedEnd ?? 0));
+}
+
 function newHorizonMs({ nowMs, tombstoneMs }: KeepRules): number {
   return Math.min(nowMs + tombstoneMs, TIMESTAMP_END_MS - 1);
 }
@@ -192,10 +199,11 @@ async function cleanedMarker(
 ): Promise<Uint8Array | undefined> {
   if (isUnknownControl(batch, header)) return batch;
   if (!rules.isEmptied(header) || rules.isNeeded(header) || isHeld(header, rules)) return batch;
-  const horizonMs = ownHorizonMs(header, rules);
-  if (horizonMs !== undefined && horizonMs <= rules.nowMs) rules.onPurged?.(header.baseOffset);
-  if (horizonMs !== undefined) return horizonMs <= rules.nowMs ? undefined : batch;
-  if (!isValidTimestamp(header.maxTimestamp)) return batch;
+  if (hasExpired(header, rules)) {
+    rules.onPurged?.(header.baseOffset);
+    return undefined;
+  }
+  if (ownHorizonMs(header, rules) !== undefined || !isValidTimestamp(header.maxTimestamp)) return batch;
   const plain = batch.subarray(BATCH_HEADER_BYTES);
   const { recordCount: count, maxTimestamp } = header;
   const kept = { plain, ranges: [0, plain.length], count, maxTimestamp };
@@ -231,8 +239,7 @@ type RecordFilter = (plain: Uint8Array, record: WalkedRecord) => boolean;
 
 /** Returns the filter that keeps the last record of each key, unless it is a tombstone that has expired. */
 function latestOfKeys(header: BatchHeader, rules: KeepRules): RecordFilter {
-  const horizonMs = ownHorizonMs(header, rules);
-  const isExpired = horizonMs !== undefined && horizonMs <= rules.nowMs && !isHeld(header, rules);
+  const isExpired = hasExpired(header, rules) && !isHeld(header, rules);
   return (plain, { offsetDelta, key, valueBytes }) => {
     const offset = header.baseOffset + offsetDelta;
     if (offset >= rules.mapEnd) return true;

@@ -1,3 +1,4 @@
+import type { Offset } from '@moldau/base';
 import type { CompactionConfig } from '../log-config.ts';
 
 /** Shortest time between two compactions that only tombstones ask for. Some can never be dropped. */
@@ -10,13 +11,27 @@ const PERIOD_MS_MIN = 60_000;
 export class TombstoneExpiry {
   readonly #openedMs: number;
   #last: { readonly atMs: number; readonly isTombstoneLeft: boolean } | undefined;
+  /** The tombstones below `end` had their delete horizons at `atMs`. */
+  #dated: { readonly atMs: number; readonly end: Offset } | undefined;
+  #servedEnd: Offset = 0;
 
   constructor(nowMs: number) {
     this.#openedMs = nowMs;
   }
 
-  compacted(atMs: number, isTombstoneLeft: boolean): void {
+  /** @param datedEnd the offset below which that compaction has let the time of all tombstones begin */
+  compacted(atMs: number, isTombstoneLeft: boolean, datedEnd: Offset = 0): void {
     this.#last = { atMs, isTombstoneLeft };
+    this.#dated ??= { atMs, end: datedEnd };
+  }
+
+  /** Returns the offset below which tombstones have been seen to stay for their time. A wrong clock may have set later horizons. */
+  servedEnd({ tombstoneMs }: CompactionConfig, nowMs: number): Offset {
+    if (this.#dated !== undefined && this.#dated.atMs + tombstoneMs <= nowMs) {
+      this.#servedEnd = this.#dated.end;
+      this.#dated = undefined;
+    }
+    return this.#servedEnd;
   }
 
   /**

@@ -90,8 +90,9 @@ export class Compactions {
     try {
       await out.finish();
       for (const led of await commits.commit(changes, out.generation)) lost.delete(led);
-      for (const [led, { isPartial, isTombstoneLeft }] of ended.filter(([each]) => !lost.has(each))) {
-        if (isTombstoneLeft !== undefined) led.tombstones.compacted(led.partition.log.ageNowMs, isTombstoneLeft);
+      for (const [led, { isPartial, isTombstoneLeft, datedEnd }] of ended.filter(([each]) => !lost.has(each))) {
+        if (isTombstoneLeft !== undefined)
+          led.tombstones.compacted(led.partition.log.ageNowMs, isTombstoneLeft, datedEnd);
         // Go on after the others have had their turn. Eviction and refills may be waiting for the rest.
         if (isPartial) this.#queue.add(led);
       }
@@ -126,6 +127,15 @@ export class Compactions {
     }
     const [config, neededFrom] = [{ ...led.config, compaction }, led.partition.tombstonesNeededFrom()];
     const storesLossOffset = this.#context.storesLossOffset();
-    return await led.compaction.step(remote, { ...shared, log, config, nowMs, neededFrom, storesLossOffset });
+    const servedEnd = led.tombstones.servedEnd(compaction, nowMs);
+    return await led.compaction.step(remote, {
+      ...shared,
+      log,
+      config,
+      nowMs,
+      neededFrom,
+      servedEnd,
+      storesLossOffset,
+    });
   }
 }

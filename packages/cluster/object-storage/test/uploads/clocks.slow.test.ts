@@ -108,3 +108,36 @@ test('compaction: its lags in the bucket hold after an upload by a clock that wa
   expect(world.led.history.manifest?.compactedEnd).toBe(0);
   await world.until(() => world.led.history.manifest?.compactedEnd === 2 * RECORDS.length, 15_000);
 });
+
+test('compaction: a tombstone leaves the bucket after its time, although an earlier upload was a year ahead', async () => {
+  const world = await tieredWorld('tombstones', {
+    configs: {
+      'cleanup.policy': 'compact',
+      'min.cleanable.dirty.ratio': '0',
+      'max.compaction.lag.ms': '5000',
+      'delete.retention.ms': String(RETENTION_MS),
+      'local.retention.bytes': '0',
+    },
+  });
+  for (const [offsetMs, records] of [
+    [365 * 24 * HOUR_MS, ['gone=1']],
+    [0, ['gone', 'stays=1']],
+  ] as const) {
+    world.node(1).process.wallOffsetMs = offsetMs;
+    await world.write(records);
+    await world.evicted();
+  }
+  const compactFor = async (durationMs: number): Promise<void> => {
+    for (let passedMs = 0; passedMs < durationMs; passedMs += 5000) {
+      await world.write(['stays=1']);
+      await world.run(5000);
+    }
+  };
+  await compactFor(RETENTION_MS - 5000);
+  expect(world.led.history.manifest).toMatchObject({
+    purgeOffset: 0,
+    compactedEnd: expect.toSatisfy((end) => end > 2),
+  });
+  await compactFor(3 * RETENTION_MS);
+  expect(world.led.history.manifest?.purgeOffset).toBe(2);
+});

@@ -49,6 +49,8 @@ export interface CompactionStep {
   readonly log: Pick<LocalLog, 'startOffset' | 'compactedEnd'>;
   /** The offset from which running copies of the partition need its tombstones and markers. Default: none does. */
   readonly neededFrom?: Offset;
+  /** The offset below which tombstones have had their time, whatever their delete horizons say. Default 0. */
+  readonly servedEnd?: Offset;
   /** Whether `metadata.version` allows a loss offset in the manifest. */
   readonly storesLossOffset: boolean;
   readonly config: RemoteConfig & { readonly compaction: CompactionConfig };
@@ -114,6 +116,8 @@ export class RemoteCompaction {
   #purgeOffset: Offset = 0;
   #lossOffset: Offset = 0;
   #isTombstoneLeft = false;
+  /** The lowest offset from which a step has held tombstones. */
+  #heldFrom: Offset = Infinity;
 
   constructor(ports: CompactionPorts, { manifest, blobs }: RemoteLog, end: Offset, scope: CompactionScope) {
     this.#ports = ports;
@@ -136,6 +140,11 @@ export class RemoteCompaction {
   /** Undefined if the compaction has not looked at the old records. */
   get isTombstoneLeft(): boolean | undefined {
     return this.#removesNothing ? undefined : this.#isTombstoneLeft;
+  }
+
+  /** The offset below which the time of all tombstones has begun, once the compaction is done. */
+  get datedEnd(): Offset {
+    return Math.min(this.#end, this.#heldFrom, this.uncompactable ?? Infinity);
   }
 
   get #removesNothing(): boolean {
@@ -197,7 +206,7 @@ export class RemoteCompaction {
   async #clean(
     remote: RemoteLog,
     piece: Piece,
-    { log, config, nowMs, neededFrom = Infinity }: CompactionStep,
+    { log, config, nowMs, neededFrom = Infinity, servedEnd = 0 }: CompactionStep,
     retriable: ReadonlySet<Offset>,
   ): Promise<Piece> {
     const aborted = await this.#abortedIn(remote, piece);
@@ -206,8 +215,10 @@ export class RemoteCompaction {
       mapEnd: this.#end,
       guard: this.#guard,
       nowMs,
+      servedEnd,
       // Keep tombstones longer if their timestamps are ahead of this broker's clock. The clock may be behind, and a
-      // later leader with a correct clock would then remove them too early.
+      // later leader with a correct clock would then remove them too early. If the uploader's was ahead instead,
+      // `servedEnd` ends their time.
       tombstoneMs: config.compaction.tombstoneMs + Math.max(agesFromMs(piece, { nowMs, wallMs: nowMs }) - nowMs, 0),
       // Keep the tombstones of values that the disk may still have. A consumer may read such a value, and look for its
       // tombstone in the bucket after an eviction.
@@ -233,6 +244,7 @@ export class RemoteCompaction {
       isAborted: (header: BatchHeader) => aborted.has(header),
       isEmptied: (marker: BatchHeader) => this.#transactions.isEmptied(marker),
     };
+    this.#heldFrom = Math.min(this.#heldFrom, rules.cleanableEnd);
     const parts: Uint8Array[] = [];
     let [isChanged, maxTimestamp] = [false, -1];
     for await (const { batch, header } of this.#batches(piece, remote.manifest.start)) {
