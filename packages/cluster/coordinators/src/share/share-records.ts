@@ -34,6 +34,7 @@ import type { StateBatch, StoredState } from './state-batch.ts';
 // The key of an update's later part begins with i16 2, and ends with the number of that part as u8.
 // Tag 9 of a snapshot is its `firstPartitionCount` as i32.
 // Tag 10 of both values is the total of expired records as i64.
+// Tag 11 of both values is `retryClockMs` as i64.
 // Tag 8 of a batch has the bytes of its `retryList`.
 // Tag 5 of both values is the Protobuf message `ShareFates`. An update lists the ranges that were added since its snapshot.
 
@@ -47,6 +48,7 @@ const RETRIES_TAG = 8;
 const FATES_TAG = 5;
 const PARTITIONS_TAG = 9;
 const EXPIRED_TAG = 10;
+const RETRY_CLOCK_TAG = 11;
 const EPOCH_BYTES = 12;
 const INT64_BYTES = 8;
 const UUID_BYTES = 16;
@@ -135,10 +137,15 @@ function encodeValue(kind: ShareRecord['kind'], value: ShareStateValue): Uint8Ar
         PARTITIONS_TAG,
         value.firstPartitionCount ? new ByteWriter(4).int32(value.firstPartitionCount).finish() : undefined,
       ],
-      [EXPIRED_TAG, value.totals?.expired ? new ByteWriter(8).int64(value.totals.expired).finish() : undefined],
+      [EXPIRED_TAG, int64Unless0(value.totals?.expired)],
+      [RETRY_CLOCK_TAG, int64Unless0(value.retryClockMs)],
     ],
   );
   return writer.finish();
+}
+
+function int64Unless0(value: number | undefined): Uint8Array | undefined {
+  return value ? new ByteWriter(INT64_BYTES).int64(value).finish() : undefined;
 }
 
 /** Returns undefined for a key of another kind. @throws MalformedBytesError */
@@ -196,6 +203,7 @@ function decodeValue(kind: ShareRecord['kind'], bytes: Uint8Array): ShareStateVa
   const epochs = blobs?.get(EPOCHS_TAG);
   const fates = blobs?.get(FATES_TAG);
   const expired = blobs?.get(EXPIRED_TAG);
+  const retryClock = blobs?.get(RETRY_CLOCK_TAG);
   const [sequence = 0, givenUp, deleted = 0, mirrored] = values;
   const totals =
     givenUp === undefined ? undefined : { givenUp, deleted, expired: expired && new ByteReader(expired).int64() };
@@ -208,6 +216,7 @@ function decodeValue(kind: ShareRecord['kind'], bytes: Uint8Array): ShareStateVa
     sequence,
     totals,
     ...(fates && { fates: ShareFates.decode(fates) }),
+    ...(retryClock && { retryClockMs: new ByteReader(retryClock).int64() }),
     ...(epochs && { epochs: decodeEpochs(epochs) }),
     ...(partitions && { firstPartitionCount: new ByteReader(partitions).int32() }),
     ...(mirrored === 1 && { isMirrored: true }),

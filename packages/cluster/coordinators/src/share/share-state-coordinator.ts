@@ -223,10 +223,10 @@ export class ShareStateCoordinator {
 }
 
 /** {@link StoredRecords} as the messages between brokers have them. */
-type SentRecords = Pick<OpenShareStateResponse, 'startOffset' | 'batches' | 'totals' | 'fates'>;
+type SentRecords = Pick<OpenShareStateResponse, 'startOffset' | 'batches' | 'totals' | 'fates' | 'retryClockMs'>;
 
-export function encodeRecords({ startOffset, batches, totals, fates }: StoredRecords): SentRecords {
-  return { startOffset, batches: batches.map(encodeBatch), totals, fates };
+export function encodeRecords({ startOffset, batches, totals, fates, retryClockMs }: StoredRecords): SentRecords {
+  return { startOffset, batches: batches.map(encodeBatch), totals, fates, retryClockMs };
 }
 
 function encodeBatch({
@@ -254,7 +254,13 @@ function encodeBatch({
 }
 
 /** Returns undefined when the batches are not in order, overlap, or have a state or a count that cannot be stored. */
-export function decodeRecords({ startOffset, batches, totals, fates }: SentRecords): StoredRecords | undefined {
+export function decodeRecords({
+  startOffset,
+  batches,
+  totals,
+  fates,
+  retryClockMs,
+}: Omit<SentRecords, 'retryClockMs'> & Pick<StoredRecords, 'retryClockMs'>): StoredRecords | undefined {
   if (fates !== undefined && !areFatesValid(fates)) return undefined;
   if (Object.values(totals ?? {}).some((total) => total < 0 || total >= COUNT_END)) return undefined;
   const decoded: StateBatch[] = [];
@@ -294,7 +300,7 @@ export function decodeRecords({ startOffset, batches, totals, fates }: SentRecor
     });
     from = end;
   }
-  return { startOffset, batches: decoded, totals, fates };
+  return { startOffset, batches: decoded, totals, fates, retryClockMs };
 }
 
 /** @throws RequestError INVALID_REQUEST */

@@ -124,7 +124,13 @@ export class ShareState {
    */
   change(
     writer: Writer,
-    { startOffset, batches, totals = this.#update.totals, fates }: StoredRecords,
+    {
+      startOffset,
+      batches,
+      totals = this.#update.totals,
+      retryClockMs = this.#update.retryClockMs,
+      fates,
+    }: StoredRecords,
     opened?: readonly ShareEpochStart[],
   ): ShareStateChange {
     const { snapshotEpoch, firstPartitionCount } = this.#snapshot;
@@ -135,6 +141,7 @@ export class ShareState {
       sequence,
       startOffset,
       totals,
+      retryClockMs,
       fates: mergedFates(this.#update.fates, fates),
     };
     const update = mergedBatches(this.#update.batches, batches, startOffset);

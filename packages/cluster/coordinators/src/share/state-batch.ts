@@ -43,6 +43,8 @@ export interface StoredRecords {
   readonly totals?: ShareTotals | undefined;
   /** Only a declared queue has them. In a change, their lists have only the new ranges. */
   readonly fates?: ShareFates | undefined;
+  /** The wall clock of the leader that last stored a retry, at that moment. The times of all retries are of that clock. */
+  readonly retryClockMs?: number | undefined;
 }
 
 /** Changes that must be stored. `change` is the number by which the partition's leader knows them. */

@@ -151,6 +151,11 @@ export function dueWhileAcquired({ dueMs }: Pick<RecordState, 'dueMs'>): number 
   return dueMs <= DUE_AFTER_CRASH ? dueMs : 0;
 }
 
+/** Whether a stored batch has the time of a retry. */
+export function hasRetry({ deliveryCount, dueMs, retryList }: StateBatch): boolean {
+  return retryList !== undefined || (deliveryCount > 0 && dueMs > DUE_AFTER_CRASH);
+}
+
 export function restoredState(batch: StateBatch): RecordState {
   const { state: kind, deliveryCount, passedMs = Number.POSITIVE_INFINITY } = batch;
   const dueMs = batch.lockEndMs === undefined ? batch.dueMs : dueWhileAcquired(batch);

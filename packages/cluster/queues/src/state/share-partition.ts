@@ -23,6 +23,7 @@ import {
   DUE_AFTER_CRASH,
   DUE_BY_REQUEST,
   droppedState,
+  hasRetry,
   isDone,
   isFinished,
   isUnread,
@@ -156,7 +157,8 @@ export class SharePartition {
   /** The log start offset. Earlier records are not delivered, and no acknowledgement of them is rejected. */
   #logStart: Offset = 0;
   #change = 0;
-  #tickedWallMs = 0;
+  /** The last reading of the wall clock by which the retries have their times, also that of an earlier leader. */
+  #retryClockMs: number;
   #storedChange = 0;
   #storedStart: Offset;
   #givenUp: number;
@@ -173,6 +175,7 @@ export class SharePartition {
     this.#rules = rules;
     this.#times = readyTimes(rules.deliveriesMax);
     this.#storedStart = stored.startOffset;
+    this.#retryClockMs = stored.retryClockMs ?? 0;
     this.fates = new JobFates(stored.fates);
     this.#givenUp = stored.totals?.givenUp ?? 0;
     this.#deleted = stored.totals?.deleted ?? 0;
@@ -417,6 +420,8 @@ export class SharePartition {
         if (deliveryCount < state.deliveryCount && (this.#order ?? state.claimant) !== undefined)
           return { error: 'INVALID_RECORD_STATE' };
     }
+    // New retries have their times by this reading.
+    this.#followClock(now);
     // A renewal is confirmed without a write.
     const change = acknowledgements.some(({ type }) => type !== 'renew') ? ++this.#change : 0;
     for (const { first, end, type, dueMs = 0 } of acknowledgements) {
@@ -454,8 +459,8 @@ export class SharePartition {
    * whether there were any.
    */
   #followClock({ wallMs }: ShareNow): boolean {
-    const byMs = this.#tickedWallMs - wallMs;
-    this.#tickedWallMs = wallMs;
+    const byMs = this.#retryClockMs - wallMs;
+    this.#retryClockMs = wallMs;
     if (byMs < CLOCK_STEP_MS_MIN) return false;
     const change = ++this.#change;
     let hasMoved = false;
@@ -547,7 +552,15 @@ export class SharePartition {
       ...storedState(state),
     }));
     const totals = this.#givenUp + this.#deleted + this.#expired > 0 ? this.totals : undefined;
-    return { change: this.#change, startOffset: this.startOffset, batches, totals, fates: this.fates.changes() };
+    const retryClockMs = batches.some(hasRetry) ? Math.floor(this.#retryClockMs) : undefined;
+    return {
+      change: this.#change,
+      startOffset: this.startOffset,
+      batches,
+      totals,
+      fates: this.fates.changes(),
+      retryClockMs,
+    };
   }
 
   /** Notes that the coordinator has stored a result of {@link changes}. */

@@ -194,3 +194,24 @@ test.each([2, 2_000])('retries: those of %i jobs move back with the clock, also 
   const retries = Array.from({ length: count }, (_, at) => [at + 1, 1, retryMs(at + 1)]);
   expect(waitingOf(queue.leader)).toEqual([[0, 0, 48 * HOUR_MS], ...retries]);
 });
+
+test.each([2, 2_000])(
+  'retries: those of %i jobs keep their delays if only the next leader has the right time',
+  (count) => {
+    const queue = new Queue(100);
+    queue.wallMs += 24 * HOUR_MS;
+    queue.log.push(48 * HOUR_MS, ...Array.from({ length: count }, () => 0));
+    for (let taken = queue.take(100); taken !== undefined; taken = queue.take(100))
+      for (const offset of taken) queue.finish(offset, 'release', 24 * HOUR_MS + retryMs(offset));
+    queue.store();
+    queue.store();
+    queue.wallMs -= 24 * HOUR_MS;
+    const retries = Array.from({ length: count }, (_, at) => [at + 1, 1, retryMs(at + 1)]);
+    for (const isMoved of [true, false]) {
+      queue.failOver();
+      expect(queue.leader.tick(queue.now)).toBe(isMoved);
+      expect(waitingOf(queue.leader)).toEqual([[0, 0, 48 * HOUR_MS], ...retries]);
+      queue.store();
+    }
+  },
+);

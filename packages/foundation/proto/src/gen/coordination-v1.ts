@@ -1431,9 +1431,11 @@ export interface OpenShareStateResponse {
   readonly firstPartitionCount: number;
   /** Only in the response to a read. Absent if no leader has used the state. */
   readonly lastLeader: LastShareLeader | undefined;
+  /** See `WriteShareStateRequest`. */
+  readonly retryClockMs: number | undefined;
 }
 export const OpenShareStateResponse: MessageCodec<OpenShareStateResponse> = messageCodec<OpenShareStateResponse>({
-  empty: () => ({ errorCode: 0, stateEpoch: 0, sequence: 0, startOffset: 0, batches: [], totals: undefined, isUnused: false, fates: undefined, firstPartitionCount: 0, lastLeader: undefined }),
+  empty: () => ({ errorCode: 0, stateEpoch: 0, sequence: 0, startOffset: 0, batches: [], totals: undefined, isUnused: false, fates: undefined, firstPartitionCount: 0, lastLeader: undefined, retryClockMs: undefined }),
   write(w, m) {
     if (m.errorCode !== 0) w.uint32(8).int32(m.errorCode);
     if (m.stateEpoch !== 0) w.uint32(16).int32(m.stateEpoch);
@@ -1445,6 +1447,7 @@ export const OpenShareStateResponse: MessageCodec<OpenShareStateResponse> = mess
     if (m.fates !== undefined) writeNested(w, 98, ShareFates, m.fates);
     if (m.firstPartitionCount !== 0) w.uint32(72).int32(m.firstPartitionCount);
     if (m.lastLeader !== undefined) writeNested(w, 106, LastShareLeader, m.lastLeader);
+    if (m.retryClockMs !== undefined) int64Write(w.uint32(112), m.retryClockMs);
   },
   read(r, end) {
     let errorCode: number = 0;
@@ -1457,6 +1460,7 @@ export const OpenShareStateResponse: MessageCodec<OpenShareStateResponse> = mess
     let fates: ShareFates | undefined = undefined;
     let firstPartitionCount: number = 0;
     let lastLeader: LastShareLeader | undefined = undefined;
+    let retryClockMs: number | undefined = undefined;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -1490,11 +1494,14 @@ export const OpenShareStateResponse: MessageCodec<OpenShareStateResponse> = mess
         case 106:
           lastLeader = readNested(r, LastShareLeader);
           break;
+        case 112:
+          retryClockMs = int64Read(r);
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { errorCode, stateEpoch, sequence, startOffset, batches, totals, isUnused, fates, firstPartitionCount, lastLeader };
+    return { errorCode, stateEpoch, sequence, startOffset, batches, totals, isUnused, fates, firstPartitionCount, lastLeader, retryClockMs };
   },
 });
 
@@ -1731,9 +1738,11 @@ export interface WriteShareStateRequest {
   readonly totals: ShareTotals | undefined;
   /** Its lists have only the new ranges. */
   readonly fates: ShareFates | undefined;
+  /** The leader's Unix time, if a batch has a retry. Otherwise the stored one stays. */
+  readonly retryClockMs: number | undefined;
 }
 export const WriteShareStateRequest: MessageCodec<WriteShareStateRequest> = messageCodec<WriteShareStateRequest>({
-  empty: () => ({ groupId: '', topicId: '', partition: 0, stateEpoch: 0, leaderEpoch: 0, sequence: 0, startOffset: 0, batches: [], totals: undefined, fates: undefined }),
+  empty: () => ({ groupId: '', topicId: '', partition: 0, stateEpoch: 0, leaderEpoch: 0, sequence: 0, startOffset: 0, batches: [], totals: undefined, fates: undefined, retryClockMs: undefined }),
   write(w, m) {
     if (m.groupId !== '') w.uint32(10).string(m.groupId);
     if (m.topicId !== '') w.uint32(18).string(m.topicId);
@@ -1745,6 +1754,7 @@ export const WriteShareStateRequest: MessageCodec<WriteShareStateRequest> = mess
     for (const item of m.batches) writeNested(w, 66, ShareStateBatch, item);
     if (m.totals !== undefined) writeNested(w, 74, ShareTotals, m.totals);
     if (m.fates !== undefined) writeNested(w, 98, ShareFates, m.fates);
+    if (m.retryClockMs !== undefined) int64Write(w.uint32(112), m.retryClockMs);
   },
   read(r, end) {
     let groupId: string = '';
@@ -1757,6 +1767,7 @@ export const WriteShareStateRequest: MessageCodec<WriteShareStateRequest> = mess
     const batches: ShareStateBatch[] = [];
     let totals: ShareTotals | undefined = undefined;
     let fates: ShareFates | undefined = undefined;
+    let retryClockMs: number | undefined = undefined;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -1790,11 +1801,14 @@ export const WriteShareStateRequest: MessageCodec<WriteShareStateRequest> = mess
         case 98:
           fates = readNested(r, ShareFates);
           break;
+        case 112:
+          retryClockMs = int64Read(r);
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { groupId, topicId, partition, stateEpoch, leaderEpoch, sequence, startOffset, batches, totals, fates };
+    return { groupId, topicId, partition, stateEpoch, leaderEpoch, sequence, startOffset, batches, totals, fates, retryClockMs };
   },
 });
 
