@@ -101,7 +101,7 @@ export interface Balance {
 }
 
 /** A schema to which a registry has given an id. */
-export interface Registration extends Act {
+interface Registration extends Act {
   readonly id: number;
   readonly schema: string;
 }

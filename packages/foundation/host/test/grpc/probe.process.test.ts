@@ -30,7 +30,7 @@ function tcpProxyOf(address: string, ending: 'end' | 'resetAndDestroy'): Promise
 
 /** Passes on each call and the headers of its response. Answers a failure with UNAVAILABLE, in the words of Envoy. */
 function http2ProxyOf(address: string): Promise<string> {
-  const proxy = http2.createServer().on('stream', (outer, headers) => {
+  const proxy = http2.createServer().on('stream', (outer: http2.ServerHttp2Stream, headers) => {
     const inner = http2.connect(`http://${address}`);
     let reason = 'remote connection failure';
     inner.on('error', ignore).once('connect', () => {
@@ -107,7 +107,9 @@ test.each([
   ['no healthy upstream', false],
   ['error trying to connect: Connection refused (os error 111)', true],
 ])('probe: whether a proxy that says "%s" passes on a refusal: %s', async (reason, isRefusal) => {
-  const proxy = http2.createServer().on('stream', (stream) => fail(stream.on('error', ignore), reason));
+  const proxy = http2
+    .createServer()
+    .on('stream', (stream: http2.ServerHttp2Stream) => fail(stream.on('error', ignore), reason));
   const [rpc, address] = [new GrpcRpc(systemClock, logger), await addressOf(proxy)];
   if (isRefusal) await expectRefused(rpc, address);
   else expect(await rpc.probe(address, { timeoutMs: 20_000 })).toBe('accepted');
