@@ -7,7 +7,7 @@ export type Ports = MirrorWorld['ports'];
 
 /** Lower seeds have only records and ACLs, and are quicker. */
 export const FIRST_BUSY_SEED = 1_001;
-const DAY_MS = 86_400_000;
+export const DAY_MS = 86_400_000;
 
 /** The two sites of one seed: their machines, the link between them, their date, and the choices of the seed. */
 export class Stage {

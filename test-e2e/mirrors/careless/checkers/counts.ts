@@ -16,6 +16,7 @@ import {
   type Span,
   type Write,
 } from '../history.ts';
+import { DAY_MS } from '../stage.ts';
 
 /** `status` shows the last report of a copier, and calls it current for 15 s. That report may be of an earlier round. */
 export const REPORT_MS = 20_000;
@@ -54,7 +55,8 @@ function* missingCounts({ writes, markers }: History, command: Command): Generat
   const rows = rowsOf(command);
   // A drill counts what a forced failover would remove, which the standby has got after its consistent point.
   const [, point] = /consistent point of (\S+)/.exec(command.line.startsWith('mirror drill') ? command.err : '') ?? [];
-  const span = point === undefined ? command : { ...command, startMs: Date.parse(point) - WALL_ORIGIN_MS };
+  const pointMs = point === undefined ? Infinity : (Date.parse(point) - WALL_ORIGIN_MS) % DAY_MS;
+  const span = { ...command, startMs: Math.min(pointMs, command.startMs) };
   for (const row of rows) {
     const range = missingIn(command.side, writesOf(offsets, row), span);
     yield {
