@@ -29,7 +29,7 @@ export const NIGHTLY_PARTS: readonly NightlyPart[] = [
   { name: 'simulated-clusters', pattern: /\.sim\.test/ },
 
   ...slices(5, { name: 'failover-seeds', pattern: /\/failover-seeds\./ }),
-  ...slices(2, { name: 'careless-operators', pattern: /\/careless-seeds\./ }),
+  ...slices(3, { name: 'careless-operators', pattern: /\/careless-seeds\./ }),
   { name: 'catching-tests', pattern: /\/sim\/test\/planted\// },
   { name: 'memory', pattern: /\/sim\/test\/world\/memory\./ },
   { name: 'streams-judge', pattern: /\/sim\/test\/streams\// },
@@ -50,6 +50,7 @@ export const NIGHTLY_PARTS: readonly NightlyPart[] = [
   { name: 'keys', pattern: /^test-e2e\/keys\// },
   { name: 'kafka-clients', pattern: /\/kafka-clients\./ },
   { name: 'frameworks', pattern: /\/(frameworks\/|kafka-streams\.)/ },
+  { name: 'disasters', pattern: /\/mirrors\/disaster\./ },
   { name: 'mirrors', pattern: /\/(mirrors|interop\/failover)\// },
   { name: 'interop', pattern: /\/interop\// },
   { name: 'managed', pattern: /\/managed\// },
