@@ -67,26 +67,36 @@ test('failover state: the copier ends a failover whose command is killed, and on
   expect(await accepts(east)).toBe(true);
 });
 
-test('failover state: the commands name a transaction that may be split, and a topic that cannot come back', async () => {
-  const { east, west } = await clusters();
-  await run(west, `create dr ${from(east)} --topics *`);
-  const copier = await copy(west);
-  await using producer = east.client.producer({ transactionalId: 'split', value: string() });
-  await producer.transaction((each) => each.send('orders', { value: 'copied' }));
-  await until('the commit is copied', async () => (await west.read('orders')).includes('copied'));
-  await copier.kill();
-  await east.client.admin().createTopics([{ name: 'late', partitions: 1 }]);
-  await producer.transaction((each) => each.send('late', { value: 'left' }));
-  const mirror = (cluster: TestCluster, words: string) => cluster.run(['mirror', ...words.split(' ')]);
-  expect((await mirror(west, `${FAILOVER} --force`)).err).toContain('may be split: committed in orders/0');
-  expect(await mirror(west, 'check dr')).toMatchObject({ code: 3, out: expect.stringContaining('records: late:') });
-  await west.client.admin().createTopics([{ name: 'late', partitions: 1 }]);
-  expect(await mirror(east, `failback dr --yes ${from(west)}`)).toMatchObject({
-    code: 3,
-    err: expect.stringContaining('topic late cannot be copied'),
-  });
-  expect(await east.read('late')).toEqual(['left']);
-});
+test.for([
+  { what: 'the consistent point', nodes: {}, says: 'transactions continue from the consistent point' },
+  { what: 'what a source of 0.3.0 may have split', nodes: OLD_NODES, says: 'may be split: committed in orders/0' },
+])(
+  'failover state: the commands name $what, and a topic that cannot come back',
+  { timeout: 600_000 },
+  async ({ nodes, says }, context) => {
+    const installed = await installOld(LEVEL_18_COMMIT);
+    if (installed.missing !== undefined)
+      return context.skip(`commit ${LEVEL_18_COMMIT} cannot be installed: ${installed.missing}`);
+    const { east, west } = await clusters(nodes);
+    await run(west, `create dr ${from(east)} --topics *`);
+    const copier = await copy(west);
+    await using producer = east.client.producer({ transactionalId: 'split', value: string() });
+    await producer.transaction((each) => each.send('orders', { value: 'copied' }));
+    await until('the commit is copied', async () => (await west.read('orders')).includes('copied'));
+    await copier.kill();
+    await east.client.admin().createTopics([{ name: 'late', partitions: 1 }]);
+    await producer.transaction((each) => each.send('late', { value: 'left' }));
+    const mirror = (cluster: TestCluster, words: string) => cluster.run(['mirror', ...words.split(' ')]);
+    expect((await mirror(west, `${FAILOVER} --force`)).err).toContain(says);
+    expect(await mirror(west, 'check dr')).toMatchObject({ code: 3, out: expect.stringContaining('records: late:') });
+    await west.client.admin().createTopics([{ name: 'late', partitions: 1 }]);
+    expect(await mirror(east, `failback dr --yes ${from(west)}`)).toMatchObject({
+      code: 3,
+      err: expect.stringContaining('topic late cannot be copied'),
+    });
+    expect(await east.read('late')).toEqual(['left']);
+  },
+);
 
 test.for([
   { what: 'commands and copiers', nodes: {}, older: OLD },

@@ -44,7 +44,8 @@ export async function givesCuts(source: Client, { sourceClusterId: clusterId }: 
     (channel, limits) => askSource(channel, { clusterId, question }, limits),
     call,
   );
-  return (await unlessError('UNSUPPORTED_VERSION', asked)) !== undefined;
+  // Release 0.3.0 takes a question that it does not know for none.
+  return (await unlessError('INVALID_REQUEST', unlessError('UNSUPPORTED_VERSION', asked))) !== undefined;
 }
 
 /** Asks the one broker of the source that makes cuts. It is looked up again after each failure. */
