@@ -151,8 +151,8 @@ export const CATCHING_TESTS: readonly CatchingTest[] = [
   {
     bug: 'new-directory-believes-its-clock',
     file: 'cluster/broker/test/partitions/directories/new-directory-clock.sim.test.ts',
-    name: 'wall clock is weeks ahead keeps records',
-    failure: /20 to be \+0/,
+    name: 'weeks ahead keeps records at its first start',
+    failure: /30 to be \+0/,
   },
   {
     bug: 'partition-assigned-before-release',

@@ -41,6 +41,9 @@ test.each(CASES)(
     await world.until(() => world.replica(3, topicId)?.highWatermark === 20, 60_000);
     await world.run(30_000);
     expect(world.replica(3, topicId)?.startOffset).toBe(0);
+    // As a leader, it would measure the ages of uploaded records by this clock.
+    const aheadMs = (world.replica(3, topicId)?.log.ageNowMs ?? Infinity) - world.client.clock.wallMs();
+    expect(Math.abs(Math.round(aheadMs / DAY_MS))).toBe(0);
     // Retention still works by the time that passes.
     await world.run(1000);
     world.controller.setConfig('t', 'retention.ms', '3000');
