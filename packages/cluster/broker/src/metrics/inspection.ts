@@ -31,7 +31,7 @@ export interface PartitionInspection {
   readonly historyStart: Offset | undefined;
   readonly lastStableOffset: Offset;
   /** Computed only when it is read, because the simulation inspects every replica after each event. */
-  readonly log: Pick<PartitionLog, 'openTransactions' | 'abortedTransactionCount'>;
+  readonly log: Pick<PartitionLog, 'openTransactions' | 'abortedTransactionCount' | 'ageNowMs'>;
   readonly flushedEnd: Offset;
   readonly endOffset: Offset;
   readonly epochs: readonly EpochEntry[];

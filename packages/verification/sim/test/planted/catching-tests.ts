@@ -151,7 +151,7 @@ export const CATCHING_TESTS: readonly CatchingTest[] = [
   {
     bug: 'new-directory-believes-its-clock',
     file: 'cluster/broker/test/partitions/directories/new-directory-clock.sim.test.ts',
-    name: 'weeks ahead keeps records at its first start',
+    name: 'at its first start',
     failure: /30 to be \+0/,
   },
   {
