@@ -58,6 +58,14 @@ test('ci run: the end says what each tier has left out', async () => {
   expect(lines.slice(-3)).toEqual([`npm test: ${left}`, `npm run test:e2e: ${left}`, '2 passed, 0 failed, 0 skipped']);
 });
 
+test('ci run: the end names the failures of the first tier', async () => {
+  const closing = ['Left to the nightly tier: 2 tests', 'FAILED check types', '3 passed, 1 failed, 0 skipped'];
+  const failing = `[ "$1" = test ] && printf '%s\\n' ${closing.map((line) => `'${line}'`).join(' ')} && exit 1`;
+  using tree = checkout(`${failing}\necho "1 passed, 0 failed, 0 skipped"`);
+  const { lines } = await ciRun(tree);
+  expect(lines.slice(-3)).toEqual([`npm test: ${closing[0]}`, closing[1], '4 passed, 1 failed, 0 skipped']);
+});
+
 test.each(['test', 'run'])('ci run: failures of one tier fail the run: npm %s', async (first) => {
   const failing = `[ "$1" = ${first} ] && echo "3 passed, 10 failed, 0 skipped" && exit 4`;
   using tree = checkout(`${failing}\necho "1 passed, 0 failed, 0 skipped"`);
