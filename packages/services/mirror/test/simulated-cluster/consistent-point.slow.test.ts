@@ -77,6 +77,15 @@ async function mirrored(world: MirrorWorld, configs: Record<string, string> = {}
   return { copier, commit, stall };
 }
 
+test('consistent point: clusters that demand logins have one at once', () =>
+  MirrorWorld.run({ hasLogins: true, brokers: 3 }, async (world) => {
+    const { stall } = await mirrored(world);
+    expect(world.scheduler.nowMs).toBeLessThan(10_000);
+    await stall();
+    await world.failOver(true);
+    expect([await world.west.read('a'), await world.west.read('b')]).toEqual([['0 first'], ['0 first']]);
+  }));
+
 test('consistent point: what is copied beyond it is hidden, saved and reported, and a failback saves it too', () =>
   MirrorWorld.run({}, async (world) => {
     const { east, west } = world;

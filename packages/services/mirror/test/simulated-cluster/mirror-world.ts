@@ -1,6 +1,6 @@
 import { type Ports, present, type RpcChannel } from '@moldau/base';
 import { type Broker, type BrokerConfig, start as startBroker } from '@moldau/broker';
-import { Client, type ProducerOptions, string } from '@moldau/client';
+import { Client, type ClientOptions, type ProducerOptions, string } from '@moldau/client';
 import { LinkedAbortController, listOffsets, partsOf } from '@moldau/client/parts';
 import { start as startController } from '@moldau/controller';
 import { ApiService, FetchSubscribe } from '@moldau/proto';
@@ -12,6 +12,7 @@ import { Copier, createLink, describeLinks, failOver, type LinkStatus, type NewL
 
 export const CALL = { timeoutMs: 20_000 };
 export const LINK = 'dr';
+const HOUR_MS = 3_600_000;
 
 type Isolation = 'read-committed' | 'read-uncommitted';
 
@@ -22,6 +23,8 @@ export interface WorldOptions {
   readonly brokerConfig?: (of: { world: MirrorWorld; ports: Ports; host: string }) => Partial<BrokerConfig>;
   /** Brokers have an authorizer with these super users, by site. Tests and copiers are anonymous. */
   readonly superUsers?: Readonly<Record<string, readonly string[]>>;
+  /** Every listener of a broker demands a login, which tests and copiers have. */
+  readonly hasLogins?: boolean;
   /** Who may copy users, and which listeners count as having TLS, by site. */
   readonly userCopies?: Readonly<Record<string, Parameters<typeof startBroker>[1]['userCopies']>>;
 }
@@ -30,6 +33,17 @@ interface FailoverOptions extends Pick<Parameters<typeof failOver>[0], 'step' | 
   readonly from?: Site;
   readonly to?: Site;
   readonly timeoutMs?: number;
+}
+
+function withLogins({ clock }: Ports, host: string): Partial<BrokerConfig> {
+  const sasl: BrokerConfig['sasl'] = {
+    mechanisms: ['OAUTHBEARER'],
+    sessionMsMax: 0,
+    tokenVerifier: {
+      verify: async (subject) => ({ kind: 'valid', subject, groups: [], expiryTimestampMs: clock.wallMs() + HOUR_MS }),
+    },
+  };
+  return { sasl, kafka: { listeners: [{ name: 'KAFKA', listenAddress: `${host}:9092`, sasl }] } };
 }
 
 /** One controller, its brokers, and a client. Its hosts begin with its name. */
@@ -68,6 +82,7 @@ export class Site {
           listenAddress: `${host}:19100`,
           controllers: [address],
           kafka: { listeners: [{ name: 'KAFKA', listenAddress: `${host}:9092` }] },
+          ...(world.login.sasl && withLogins(ports, host)),
           ...(superUsers && { authorizer: { superUsers: new Set(superUsers[name]), allowsIfNoAclFound: false } }),
           userCopies: userCopies?.[name],
           groups: { ...small, initialRebalanceDelayMs: 0 },
@@ -96,7 +111,11 @@ export class Site {
 
   /** Is never cut off. */
   get client(): Client {
-    this.#client ??= new Client(this.#world.ports, { bootstrap: this.grpc, attemptTimeoutMs: 3_000 });
+    this.#client ??= new Client(this.#world.ports, {
+      bootstrap: this.grpc,
+      attemptTimeoutMs: 3_000,
+      ...this.#world.login,
+    });
     return this.#client;
   }
 
@@ -177,6 +196,7 @@ export class MirrorWorld {
   readonly east: Site;
   readonly west: Site;
   readonly notes: string[] = [];
+  readonly login: Pick<ClientOptions, 'sasl'>;
   readonly #ring: LogRing;
   readonly #crashes: unknown[] = [];
   #ports: Ports | undefined;
@@ -186,6 +206,7 @@ export class MirrorWorld {
     this.scheduler = new Scheduler(this.random.fork('scheduler'));
     this.network = new SimNetwork(this.scheduler, this.random.fork('network'));
     this.#ring = new LogRing(this.scheduler);
+    this.login = options.hasLogins ? { sasl: { mechanism: 'oauthbearer', token: () => 'operator' } } : {};
     this.machine('test', (ports) => {
       this.#ports = ports;
       return Promise.resolve();
@@ -233,7 +254,7 @@ export class MirrorWorld {
   copier(host = 'copier', from = this.east, to = this.west, { reports = false } = {}): Machine<Copier> {
     return this.machine(host, (ports) => {
       const own = reports ? { ...ports, backgroundTimers: ports.timers } : ports;
-      const [source, target] = [from.kafka, to.grpc].map((bootstrap) => new Client(own, { bootstrap }));
+      const [source, target] = [from.kafka, to.grpc].map((bootstrap) => new Client(own, { bootstrap, ...this.login }));
       const copier = new Copier({ source: present(source, 'source'), target: present(target, 'target') }, LINK);
       copier.run(new LinkedAbortController()).catch(ports.stopProcess);
       return Promise.resolve(copier);
@@ -242,7 +263,7 @@ export class MirrorWorld {
 
   /** The clients of an operator's command. */
   clusters(from = this.east, to = this.west): { readonly source: Client; readonly target: Client } {
-    return { source: new Client(this.ports, { bootstrap: from.kafka }), target: to.client };
+    return { source: new Client(this.ports, { bootstrap: from.kafka, ...this.login }), target: to.client };
   }
 
   async link(wanted: Partial<NewLink> = {}, options: Parameters<typeof createLink>[2] = CALL): Promise<void> {

@@ -4,9 +4,9 @@ import { allowsMirrorPoints, partitionOf } from '@moldau/metadata';
 import {
   type AlterMirrorPointRequest,
   type AlterMirrorPointResponse,
-  ApiService,
   ControllerService,
-  MetadataRequest,
+  CutBrokerService,
+  CutStepRequest,
 } from '@moldau/proto';
 import type { Access } from '../../access/authorization/access.ts';
 import { APPLY_WAIT_MS, changeMetadata } from '../../controller-link/controller-requests.ts';
@@ -32,9 +32,10 @@ export async function alterMirrorPoint(
 
 /** @throws RequestError */
 async function awaitApplied({ channels }: Services, brokerId: NodeId, offset: MetadataOffset): Promise<void> {
-  const request = MetadataRequest.create({ minMetadataOffset: offset, brokersOnly: true });
+  // A check of no topics only waits for the metadata.
+  const request = CutStepRequest.create({ step: 'check', metadataOffset: offset });
   try {
-    await channels.to(brokerId)?.call(ApiService.metadata, request, { timeoutMs: 2 * APPLY_WAIT_MS });
+    await channels.to(brokerId)?.call(CutBrokerService.stepCut, request, { timeoutMs: 2 * APPLY_WAIT_MS });
   } catch (cause) {
     if (!(cause instanceof RpcError || cause instanceof RequestError)) throw cause;
     const message = `broker ${brokerId} has not confirmed the first marks of the mirror (${cause.message}); try again`;
