@@ -69,7 +69,6 @@ async function followMirrorGuide(): Promise<Mirrored> {
   await page.retry('mirror status', { columns: ['SECONDS'] });
   await page.retry('group describe');
   await page.retry('mirror check');
-  page.leaveOut('--source-registry', 'needs a registry of another product');
   page.assertAllRun();
   const open = (guide: string): PageRun => {
     const other = closing(new PageRun(`docs/guide/${guide}.md`, { folder: page.folder, env }));

@@ -9,7 +9,7 @@ import { readValues } from '../read-values.ts';
 import { mirror, PORTS, type Site, startSite } from './sites.ts';
 import { CONSUMERS, LIBRARIES, MEMBERS, SteadyClients } from './steady-clients.ts';
 
-// The facts of docs/reference/failover.md. A relay stands for the name that is switched.
+// The facts of docs/reference/mirrors.md. A relay stands for the name that is switched.
 
 const SELDOM = { pollMs: 300 };
 const TOPICS = LIBRARIES.flatMap((name) => [name, `${name}-transactions`]).map((name) => ({ name, partitions: 1 }));

@@ -14,7 +14,7 @@ import { COMMAND_FILE } from '../../support/programs.ts';
 import { START_TIMEOUT_MS } from '../../support/until.ts';
 
 export const KAFKA_3_VERSION = '3.9.2';
-const GUIDE = new URL('../../../docs/guide/move-from-kafka.md', import.meta.url);
+const GUIDE = new URL('../../../docs/guide/move-back-to-kafka.md', import.meta.url);
 const PASSWORDS = { admin: 'secret-of-admin', mirror: 'secret-of-mirror', shop: 'secret-of-shop' };
 
 type Operator = 'admin' | 'mirror';
