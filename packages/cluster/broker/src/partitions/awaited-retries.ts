@@ -1,30 +1,27 @@
 import type { ProducerId } from '@moldau/base';
 import type { BatchHeader } from '@moldau/records';
 
-/** Longer than the back-off of any client. A producer that gives its batch up changes its epoch or id. */
-const WAIT_MS_MAX = 10_000;
-/** The oldest one is forgotten first. */
-const PRODUCERS_MAX = 1_000;
+/** As many as a log remembers. The oldest one is forgotten first. */
+const PRODUCERS_MAX = 20_000;
 
 /**
- * The first batch of each producer that this broker has told to try again. A producer from before a failover may begin at
- * any sequence, so the log alone would let its next batch overtake that one.
+ * The last batch of each producer that this broker has told to try again. A producer from before a failover may begin at
+ * any sequence, so the log cannot tell whether an earlier batch is still under way. But a client retries its oldest batch
+ * first.
  */
 export class AwaitedRetries {
-  readonly #batches = new Map<ProducerId, { readonly header: BatchHeader; readonly untilMs: number }>();
+  readonly #batches = new Map<ProducerId, Pick<BatchHeader, 'producerEpoch' | 'baseSequence'>>();
 
-  add(header: BatchHeader, nowMs: number): void {
-    if (this.before(header, nowMs) !== undefined) return;
-    this.#batches.set(header.producerId, { header, untilMs: nowMs + WAIT_MS_MAX });
+  add({ producerId, producerEpoch, baseSequence }: BatchHeader): void {
+    this.#batches.set(producerId, { producerEpoch, baseSequence });
     const [oldest] = this.#batches.keys();
     if (oldest !== undefined && this.#batches.size > PRODUCERS_MAX) this.#batches.delete(oldest);
   }
 
-  /** Returns the awaited batch that belongs before this one. Any other batch of the producer ends the wait. */
-  before({ producerId, producerEpoch, baseSequence }: BatchHeader, nowMs: number): BatchHeader | undefined {
-    const { header, untilMs = 0 } = this.#batches.get(producerId) ?? {};
-    if (header?.producerEpoch === producerEpoch && header.baseSequence < baseSequence && nowMs < untilMs) return header;
+  /** Returns whether the producer has gone back to this batch, and ends the wait. */
+  take({ producerId, producerEpoch, baseSequence }: BatchHeader): boolean {
+    const last = this.#batches.get(producerId);
     this.#batches.delete(producerId);
-    return undefined;
+    return last?.producerEpoch === producerEpoch && baseSequence <= last.baseSequence;
   }
 }

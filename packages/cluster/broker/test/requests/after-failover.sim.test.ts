@@ -14,6 +14,7 @@ import { BrokerWorld } from '../support/broker-world.ts';
 // What a Kafka client meets when it comes from the source of a mirror.
 
 const OUT_OF_ORDER = { errorCode: errorNumber('OUT_OF_ORDER_SEQUENCE_NUMBER') };
+const TRY_AGAIN = { errorCode: errorNumber('NOT_ENOUGH_REPLICAS') };
 
 class FailoverWorld extends BrokerWorld {
   topicId = '';
@@ -39,6 +40,16 @@ class FailoverWorld extends BrokerWorld {
       channel.call(ControllerService.alterConfigs, AlterConfigsRequest.create({ changes }), { timeoutMs: 5000 }),
     );
     await this.run(500);
+  }
+
+  /** Like {@link failOver}, with the producer reset of a copy. A repeated failover appends two. */
+  async promote(): Promise<void> {
+    this.controller.setConfig('t', 'mirror.state', 'stopped');
+    await this.run(500);
+    const channel = this.client.rpc.connect('broker-1:19100', { purpose: 'test', clientId: 'test' });
+    const at = MirroredPartition.create({ topicId: this.topicId });
+    for (const _ of [1, 2]) await this.settle(channel.call(MirrorApiService.promoteMirrored, at, { timeoutMs: 5000 }));
+    await this.failOver();
   }
 
   async moveLeader(leader: number): Promise<void> {
@@ -68,6 +79,7 @@ test('after a failover: a producer of the source continues its sequence, and a n
   expect(await world.newProducerId()).toBe(0);
   expect(await world.send('a', 1, 40)).toMatchObject(OUT_OF_ORDER);
   await world.failOver();
+  expect(await world.send('a', 1, 40)).toMatchObject(TRY_AGAIN);
   expect(await world.send('a', 1, 40)).toMatchObject({ errorCode: 0, baseOffset: 0 });
   expect(await world.send('c', 1, 42)).toMatchObject(OUT_OF_ORDER);
 
@@ -77,36 +89,44 @@ test('after a failover: a producer of the source continues its sequence, and a n
   expect(await world.send('x', id, 0)).toMatchObject({ errorCode: 0, baseOffset: 1 });
 });
 
-test('after a failover: the second batch of a producer does not overtake its rejected first one', async () => {
+test('after a failover: no batch overtakes the first one of its producer, at any leader and after any time', async () => {
   const world = await FailoverWorld.start();
   await world.failOver();
   world.leader = 2;
-  for (const id of [1, 2])
-    expect(await world.send('a', id, 40)).toMatchObject({ errorCode: errorNumber('NOT_LEADER_OR_FOLLOWER') });
+  for (const sequence of [40, 41])
+    expect(await world.send('a', 1, sequence)).toMatchObject({ errorCode: errorNumber('NOT_LEADER_OR_FOLLOWER') });
+  expect(await world.send('a', 1, 40)).toMatchObject({ errorCode: errorNumber('NOT_LEADER_OR_FOLLOWER') });
   await world.moveLeader(2);
-  expect(await world.send('b', 1, 41)).toMatchObject({ errorCode: errorNumber('NOT_ENOUGH_REPLICAS') });
-  expect(await world.send('a', 1, 40)).toMatchObject({ errorCode: 0, baseOffset: 0 });
-  expect(await world.send('b', 1, 41)).toMatchObject({ errorCode: 0, baseOffset: 1 });
-  await world.run(10_000);
-  expect(await world.send('b', 2, 41)).toMatchObject({ errorCode: 0, baseOffset: 2 });
-});
-
-test('after a failover: a retry of a copied batch is a duplicate at each leader, and a namesake is not', async () => {
-  const world = await FailoverWorld.start();
-  for (const id of [1, 2]) await world.send('east', id, 0);
-  world.controller.setConfig('t', 'mirror.state', 'stopped');
-  await world.run(500);
-  const channel = world.client.rpc.connect('broker-1:19100', { purpose: 'test', clientId: 'test' });
-  const at = MirroredPartition.create({ topicId: world.topicId });
-  for (const _ of [1, 2]) await world.settle(channel.call(MirrorApiService.promoteMirrored, at, { timeoutMs: 5000 }));
-  await world.failOver();
-  expect(await world.send('west', 2, 0)).toMatchObject({ errorCode: 0, baseOffset: 4 });
-  for (const leader of [1, 2]) {
-    await world.moveLeader(leader);
-    expect(await world.send('east', 1, 0)).toMatchObject({ errorCode: 0, baseOffset: 0 });
-    expect(await world.send('next', 1, 1)).toMatchObject({ errorCode: 0, baseOffset: 5 });
+  await world.run(11_000);
+  // The first batch of producer 2 is on its way to the former leader.
+  for (const id of [1, 2]) {
+    expect(await world.send('b', id, 41)).toMatchObject(TRY_AGAIN);
+    expect(await world.send('a', id, 40)).toMatchObject({ errorCode: 0, baseOffset: 2 * id - 2 });
+    expect(await world.send('b', id, 41)).toMatchObject({ errorCode: 0, baseOffset: 2 * id - 1 });
   }
 });
+
+test.for([{}, { 'message.timestamp.type': 'LogAppendTime' }, { 'compression.type': 'gzip' }] as Record<
+  string,
+  string
+>[])(
+  'after a failover: a retry of a copied batch is a duplicate at each leader, and a namesake is not, from %o',
+  async (configs) => {
+    const world = await FailoverWorld.start(configs);
+    for (const id of [1, 2]) await world.send('east', id, 0);
+    world.controller.setConfig('t', 'compression.type', 'producer');
+    await world.promote();
+    expect(await world.send('west', 2, 0)).toMatchObject(TRY_AGAIN);
+    expect(await world.send('west', 2, 0)).toMatchObject({ errorCode: 0, baseOffset: 4 });
+    expect(await world.send('next', 1, 1)).toMatchObject(TRY_AGAIN);
+    for (const leader of [1, 2]) {
+      await world.moveLeader(leader);
+      expect(await world.send('east', 1, 0)).toMatchObject({ errorCode: 0, baseOffset: 0 });
+      expect(await world.send('next', 1, 1)).toMatchObject({ errorCode: 0, baseOffset: 5 });
+      expect(await world.send('west', 2, 0)).toMatchObject({ errorCode: 0, baseOffset: 4 });
+    }
+  },
+);
 
 test.for([{}, { 'message.timestamp.type': 'LogAppendTime' }, { 'compression.type': 'gzip' }] as Record<
   string,

@@ -141,6 +141,9 @@ export interface PartitionLog extends LogStatus {
    */
   isNextOfProducer(header: BatchHeader, foreignIdEnd?: ProducerId): boolean;
 
+  /** Is told that a batch has other records than the copied one with its producer id and sequences. */
+  forgetMirrored(header: BatchHeader): void;
+
   /**
    * Returns how many of a producer's last batches the log certainly knows; Infinity if it cannot have forgotten any. The
    * retry of an earlier batch may pass for a new one.

@@ -29,8 +29,6 @@ interface RememberedBatch {
   readonly lastSequence: number;
   readonly baseOffset: Offset;
   readonly endOffset: Offset;
-  /** As a signed number, which takes no memory of its own. It is kept in memory only. */
-  readonly crc: number | undefined;
 }
 
 /** The end of a producer's last transaction. */
@@ -142,11 +140,6 @@ const ACCEPTED: SequenceVerdict = { kind: 'accepted' };
 export class ProducerState {
   /** The producers, in the order of their last appends. */
   #producers = new Map<ProducerId, ProducerEntry>();
-  /**
-   * The producers from before the last producer reset, until that expires. Their ids may be those of other producers now, so they
-   * only recognise the retry of a mirrored batch, by its checksum. They are kept in memory only.
-   */
-  #mirrored: ReadonlyMap<ProducerId, ProducerEntry> | undefined;
   /** Highest id of a producer that was, or may have been, forgotten. Ids are never reused, so one number is enough. */
   #forgottenMax: ProducerId = NO_PRODUCER_ID;
   readonly #transactions = new OpenTransactions();
@@ -206,7 +199,7 @@ export class ProducerState {
   }
 
   describe(): ProducerDescription[] {
-    const producers = [...this.#producers].filter(([producerId]) => producerId !== RESET_PRODUCER_ID);
+    const producers = [...this.#producers].filter(([id]) => id >= 0 && id !== RESET_PRODUCER_ID);
     return producers.map(([producerId, { epoch, batches, lastAppendMs, marker }]) => ({
       producerId,
       producerEpoch: epoch,
@@ -221,12 +214,14 @@ export class ProducerState {
    * Checks the sequence, epoch and transaction state of a batch's producer before the batch is appended. Changes
    * nothing.
    *
-   * @param foreignIdEnd producers with lower ids may have begun their sequences in another cluster
+   * @param foreignIdEnd producers with lower ids may have begun their sequences in another cluster. Two of them may have
+   * the same id, so the caller must compare the records of a duplicate
    */
   check(header: BatchHeader, foreignIdEnd: ProducerId = 0): SequenceVerdict {
     if (header.producerId === NO_PRODUCER_ID || isControl(header)) return ACCEPTED;
-    const retry = header.producerId < foreignIdEnd ? this.#checkMirrored(header) : undefined;
-    const verdict = retry ?? this.#checkProducer(header, foreignIdEnd);
+    const verdict = this.#checkProducer(header, foreignIdEnd);
+    const copied = header.producerId < foreignIdEnd && verdict.kind !== 'duplicate' && this.#mirroredBatch(header);
+    if (copied) return duplicateOf(copied);
     if (verdict.kind !== 'accepted' || (this.#transactions.size === 0 && !isTransactional(header))) return verdict;
     const isOpen = this.#transactions.firstOffsetOf(header.producerId) !== undefined;
     if (isOpen && !isTransactional(header))
@@ -261,13 +256,17 @@ export class ProducerState {
     );
   }
 
-  #checkMirrored(header: BatchHeader): SequenceVerdict | undefined {
+  /** Forgets that a batch from before a producer reset has these sequences, because it has other records. */
+  forgetMirrored(header: BatchHeader): void {
+    const entry = this.#producers.get(mirroredId(header.producerId));
+    const same = this.#mirroredBatch(header);
+    if (entry !== undefined) entry.batches = entry.batches.filter((batch) => batch !== same);
+  }
+
+  #mirroredBatch(header: BatchHeader): RememberedBatch | undefined {
+    const entry = this.#producers.get(mirroredId(header.producerId));
     // The failover has aborted the transactions that were open.
-    if (isTransactional(header)) return undefined;
-    const same = this.#mirrored
-      ?.get(header.producerId)
-      ?.batches.find(({ baseSequence, crc }) => baseSequence === header.baseSequence && crc === (header.crc | 0));
-    return same && { kind: 'duplicate', baseOffset: same.baseOffset, endOffset: same.endOffset };
+    return entry?.epoch === header.producerEpoch && !isTransactional(header) ? sameBatch(entry, header) : undefined;
   }
 
   #checkProducer(header: BatchHeader, foreignIdEnd: ProducerId): SequenceVerdict {
@@ -316,7 +315,6 @@ export class ProducerState {
       lastSequence: sequenceAfter(header.baseSequence, header.lastOffsetDelta),
       baseOffset: header.baseOffset,
       endOffset: batchEndOffset(header),
-      crc: header.crc | 0,
     };
     if (isTransactional(header)) this.#transactions.observe(header.producerId, header.baseOffset);
     const { producerId, producerEpoch: epoch } = header;
@@ -348,13 +346,7 @@ export class ProducerState {
     const known = this.#producers.get(producerId);
     const batches = known?.epoch === producerEpoch ? known.batches : [];
     if (known === undefined && producerId <= this.#forgottenMax)
-      batches.push({
-        baseSequence: SEQUENCE_UNKNOWN,
-        lastSequence: SEQUENCE_UNKNOWN,
-        baseOffset,
-        endOffset,
-        crc: undefined,
-      });
+      batches.push({ baseSequence: SEQUENCE_UNKNOWN, lastSequence: SEQUENCE_UNKNOWN, baseOffset, endOffset });
     this.#transactions.end(producerId, baseOffset);
     this.#hasMarkers = true;
     const marker = { coordinatorEpoch, endOffset };
@@ -363,15 +355,16 @@ export class ProducerState {
   }
 
   /**
-   * Applies a control batch that resets the producers: forgets all of them. That batch is then remembered like a
-   * marker, so that its truncation is noticed.
+   * Applies a control batch that resets the producers: their last batches move to their {@link mirroredId}. That batch is
+   * then remembered like a marker, so that its truncation is noticed.
    */
   #reset({ baseOffset }: BatchHeader): void {
     for (const { producerId } of this.#transactions.open) this.#transactions.end(producerId, baseOffset);
-    this.#producers.delete(RESET_PRODUCER_ID);
-    // A repeated failover appends a second reset.
-    if (this.#producers.size > 0) this.#mirrored = this.#producers;
+    const before = this.#producers;
+    before.delete(RESET_PRODUCER_ID);
     this.#producers = new Map();
+    for (const [id, entry] of before)
+      if (entry.batches.length > 0) this.#put(id < 0 ? id : mirroredId(id), { ...entry, marker: undefined });
   }
 
   #put(producerId: ProducerId, entry: ProducerEntry): void {
@@ -432,7 +425,6 @@ export class ProducerState {
   }
 
   clear(): void {
-    this.#mirrored = undefined;
     this.#producers.clear();
     this.#transactions.clear();
     this.#hasMarkers = false;
@@ -470,7 +462,7 @@ export class ProducerState {
    *
    *     i64  highest id of a forgotten producer
    *     u32  number of producers, in the order of the last append; each:
-   *          i64 producer id, i16 epoch, i64 last append ms, i8 number of batches; each:
+   *          i64 producer id or {@link mirroredId}, i16 epoch, i64 last append ms, i8 number of batches; each:
    *          i32 base sequence, i32 last sequence, i64 base offset, i64 end offset
    *     only if there were transactions:
    *     u32  number of their producers; each:
@@ -542,7 +534,6 @@ export class ProducerState {
     const { open, ended } = reader.remaining > 0 ? readTransactions(reader, producers) : { open: [], ended: [] };
     if (reader.remaining > 0) throw new MalformedBytesError(`${reader.remaining} extra bytes after the producers`);
     this.#producers = producers;
-    this.#mirrored = undefined;
     this.#forgottenMax = forgottenMax;
     this.#transactions.replaceWith(open, ended);
     this.#hasMarkers = hasMarkers;
@@ -558,8 +549,7 @@ export class ProducerState {
 
   #forget(producerId: ProducerId): void {
     this.#producers.delete(producerId);
-    if (producerId === RESET_PRODUCER_ID) this.#mirrored = undefined;
-    else this.#forgottenMax = Math.max(this.#forgottenMax, producerId);
+    if (producerId !== RESET_PRODUCER_ID) this.#forgottenMax = Math.max(this.#forgottenMax, producerId);
   }
 }
 
@@ -589,18 +579,38 @@ function checkSequence(entry: ProducerEntry, header: BatchHeader): SequenceVerdi
   // Test for the expected sequence before looking for a duplicate: sequences wrap, so an old batch may have had it too.
   const expected = nextSequence(entry);
   if (header.baseSequence === expected) return ACCEPTED;
-  const lastSequence = sequenceAfter(header.baseSequence, header.lastOffsetDelta);
-  const same = entry.batches.findLast(
-    (batch) => batch.baseSequence === header.baseSequence && batch.lastSequence === lastSequence,
-  );
-  if (same !== undefined) return { kind: 'duplicate', baseOffset: same.baseOffset, endOffset: same.endOffset };
+  const same = sameBatch(entry, header);
+  if (same !== undefined) return duplicateOf(same);
   if (entry.batches.at(-1)?.baseSequence === SEQUENCE_UNKNOWN) return ACCEPTED;
   const [oldest] = entry.batches;
   const index = entry.earlier.lastIndexOf(header.baseSequence);
   const following = entry.earlier[index + 1] ?? oldest?.baseSequence;
-  if (oldest !== undefined && index >= 0 && following === sequenceAfter(lastSequence, 1))
+  if (
+    oldest !== undefined &&
+    index >= 0 &&
+    following === sequenceAfter(header.baseSequence, header.lastOffsetDelta + 1)
+  )
     return { kind: 'duplicate', baseOffset: OFFSET_FORGOTTEN, endOffset: oldest.baseOffset };
   return reject('OUT_OF_ORDER_SEQUENCE_NUMBER', header, `is out of order; the next sequence must be ${expected}`);
+}
+
+function sameBatch({ batches }: ProducerEntry, header: BatchHeader): RememberedBatch | undefined {
+  const last = sequenceAfter(header.baseSequence, header.lastOffsetDelta);
+  return batches.findLast(
+    ({ baseSequence, lastSequence }) => baseSequence === header.baseSequence && lastSequence === last,
+  );
+}
+
+function duplicateOf({ baseOffset, endOffset }: RememberedBatch): SequenceVerdict {
+  return { kind: 'duplicate', baseOffset, endOffset };
+}
+
+/**
+ * Returns the key of a producer from before a producer reset. No batch has such an id, so the entry constrains nobody. It
+ * recognises retries, and is saved and expires like any other.
+ */
+function mirroredId(producerId: ProducerId): ProducerId {
+  return NO_PRODUCER_ID - 1 - producerId;
 }
 
 function nextSequence({ batches }: ProducerEntry): number {
@@ -652,6 +662,5 @@ function readBatch(reader: ByteReader): RememberedBatch {
     lastSequence: reader.int32(),
     baseOffset: reader.int64(),
     endOffset: reader.int64(),
-    crc: undefined,
   };
 }

@@ -392,6 +392,10 @@ export class ReplicaLog implements PartitionLog, HostedLog, WrittenLog, CheckedL
     return this.#producers.check(header, foreignIdEnd).kind === 'accepted';
   }
 
+  forgetMirrored(header: BatchHeader): void {
+    this.#producers.forgetMirrored(header);
+  }
+
   certainBatchCount({ producerId }: BatchHeader, foreignIdEnd: ProducerId): number {
     return this.#producers.certainBatchCount(producerId, foreignIdEnd);
   }

@@ -60,3 +60,22 @@ test('mirrored log: a producer reset forgets the producers, until it is truncate
   await world.settle(log.truncateTo(1));
   expect(log.appendAsLeader(recordBatches(first()), 1)).toMatchObject({ kind: 'duplicate', baseOffset: 0 });
 });
+
+test('mirrored log: knows the batches before a producer reset after a truncation, and from a saved state', async () => {
+  const world = new LogWorld('retry');
+  const log = await createLog(world, await world.open(), SMALL_LOG);
+  const batch = (producer = ANN): Uint8Array => transactionalBatch(producer, 7, 'x', { transactional: false });
+  const retry = (into: PartitionLog): AppendResult =>
+    into.appendAsLeader(recordBatches(batch()), into.epochs.latest, 9);
+  mirror(log, { 0: batch(), 1: producerResetBatch(1, 1_000, pureChecksum), 2: batch(BEN) });
+  log.setHighWatermark(2);
+  await world.pass(60_000);
+  await world.settle(log.truncateTo(2));
+  expect(retry(log)).toMatchObject({ kind: 'duplicate', baseOffset: 0 });
+  await world.settle(log.resetTo(2, log.epochs.entries, log.producerSnapshot(2)));
+  await world.pass(60_000);
+  world.crash();
+  const [, recovered] = await reopen(world, SMALL_LOG);
+  expect(recovered.producers).toEqual([]);
+  expect(retry(recovered)).toMatchObject({ kind: 'duplicate', baseOffset: 0 });
+});

@@ -96,8 +96,8 @@ export function produce(
   if (partition === undefined) return { kind: 'rejected', ...notLedHere(context, ask) };
   const maySchedule = access.isRestricted && isScheduleTopic(partition.topic);
   const outcome = checkAndAdmit(context, access, maySchedule ? { ...ask, scheduleAuthor: access } : ask, partition);
-  if (outcome instanceof Promise) return outcome.then((later) => noteOutcome(context, ask, partition, later));
-  return noteOutcome(context, ask, partition, outcome);
+  if (outcome instanceof Promise) return outcome.then((later) => noteOutcome(ask, partition, later));
+  return noteOutcome(ask, partition, outcome);
 }
 
 /**
@@ -114,15 +114,10 @@ const OUTCOMES: Partial<Record<ErrorCode, string>> = {
   REQUEST_TIMED_OUT: 'the batch was appended but not replicated in time; send it again, or use a longer timeout',
 };
 
-function noteOutcome(
-  context: RequestContext,
-  ask: ProduceAsk,
-  partition: Partition,
-  outcome: ProduceOutcome,
-): ProduceOutcome {
+function noteOutcome(ask: ProduceAsk, partition: Partition, outcome: ProduceOutcome): ProduceOutcome {
   if (outcome.kind !== 'rejected') return outcome;
   partition.counters.failedProduceRequests++;
-  awaitRetry(context, partition, ask.records, outcome.code);
+  awaitRetry(partition, ask.records, outcome.code);
   return outcome;
 }
 
@@ -194,7 +189,7 @@ function append(
   const header = checked.batches[0]?.header;
   if (header !== undefined && isTransactional(header) && beginsUnjoined(partition, header, ask.joinedAfter))
     return tryAgain('the transaction ended while the batch was prepared');
-  const overtaking = overtakingRejection(context, partition, header);
+  const overtaking = overtakingRejection(partition, header);
   if (overtaking !== undefined) return overtaking;
   const hasAppendTime = timeMs !== undefined || config.messageTimestampType === 'LogAppendTime';
   const appendTimeMs = hasAppendTime ? (timeMs ?? context.clock.wallMs()) : -1;

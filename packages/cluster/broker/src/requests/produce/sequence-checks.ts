@@ -37,34 +37,31 @@ export function verifyDuplicate(
 }
 
 /** Notes a rejected batch that its producer will send again. */
-export function awaitRetry({ clock }: RequestContext, partition: Partition, batch: Uint8Array, code: ErrorCode): void {
+export function awaitRetry(partition: Partition, batch: Uint8Array, code: ErrorCode): void {
   if (partition.foreignIdEnd === 0 || !isRetriable(code)) return;
   try {
     const header = parseBatchHeader(batch);
-    if (beginsAnywhere(partition, header)) partition.awaitedRetries.add(header, clock.nowMs());
+    if (beginsAnywhere(partition, header)) partition.awaitedRetries.add(header);
   } catch (error) {
     // The retry of a malformed batch is rejected for that.
     if (!(error instanceof MalformedBytesError)) throw error;
   }
 }
 
-/** Rejects the first batch of a producer while the retry of an earlier one is awaited. */
+/** Rejects the batch with which a producer begins in the middle of its sequence, unless it is a retry. */
 export function overtakingRejection(
-  { clock }: RequestContext,
   partition: Partition,
   header: BatchHeader | undefined,
 ): ProduceRejection | undefined {
-  if (header === undefined || !beginsAnywhere(partition, header)) return undefined;
-  const earlier = partition.awaitedRetries.before(header, clock.nowMs());
-  const takes = (baseSequence: number): boolean =>
-    partition.log.isNextOfProducer({ ...header, baseSequence }, partition.foreignIdEnd);
-  // A log that knows the producer takes only one sequence.
-  if (earlier === undefined || !takes(earlier.baseSequence) || !takes(header.baseSequence)) return undefined;
-  return tryAgain(`the batch with sequence ${earlier.baseSequence} must come first`);
+  if (header === undefined || header.baseSequence <= 0 || !beginsAnywhere(partition, header)) return undefined;
+  const { log, foreignIdEnd, awaitedRetries } = partition;
+  if (!log.isNextOfProducer(header, foreignIdEnd) || awaitedRetries.take(header)) return undefined;
+  return tryAgain('its producer is from before a failover, and an earlier batch may be under way');
 }
 
 function beginsAnywhere(partition: Partition, header: BatchHeader): boolean {
-  return mayBeForeign(partition, header) && header.producerId >= 0 && !isTransactional(header);
+  if (!mayBeForeign(partition, header) || header.producerId < 0 || isTransactional(header)) return false;
+  return partition.log.certainBatchCount(header, partition.foreignIdEnd) === 0;
 }
 
 function mayBeForeign({ foreignIdEnd }: Partition, header: BatchHeader | undefined): header is BatchHeader {
