@@ -17,6 +17,7 @@ export interface DeclaredQueue {
   readonly starts: readonly QueueStart[];
   /** Limit of its unfinished jobs in one partition. */
   readonly maxBytes: number;
+  readonly isOrderedByKey: boolean;
   /** Whether failed jobs stay until they are resent or discarded. */
   readonly keepsFailed: boolean;
   /** The number of failed jobs at which a queue that keeps them refuses new jobs. */
@@ -49,6 +50,7 @@ export function resolveQueues(image: ClusterImage, topic: string): DeclaredQueue
       isStored: record?.isDeleted === false,
       starts: record?.starts ?? [],
       maxBytes: record?.rules?.maxBytes ?? integerValue(topicConfigValue(image, topic, 'queue.max.bytes')),
+      isOrderedByKey: record?.rules?.isOrderedByKey ?? false,
       keepsFailed: record?.keepsFailed ?? false,
       failedMax: record?.rules?.maxFailed ?? FAILED_MAX_DEFAULT,
       fateMs: record?.rules?.fateWindowMs ?? fateMs,

@@ -4,6 +4,7 @@ import type { ShareFates } from '@moldau/proto';
 import type { BatchHeader } from '@moldau/records';
 import type { BrokerView, Partition } from '../broker-view.ts';
 import { queueStart } from '../state/declared-queues.ts';
+import { unnamedQueues } from './id-rules.ts';
 import type { IdWindow } from './id-window.ts';
 import { walkJobs } from './job-records.ts';
 import type { JobSearch } from './job-search.ts';
@@ -22,6 +23,8 @@ export interface FateSource {
 interface EarlierJob {
   readonly offset: Offset;
   readonly id: Uint8Array;
+  /** Its key, if that is part of its id. */
+  readonly key: Uint8Array | undefined;
   readonly group: string | undefined;
 }
 
@@ -34,8 +37,10 @@ export function* earlierJobs(
   const earlier: EarlierJob[] = [];
   yield* walkJobs(records, header, (job) => {
     const offset = job.isUnchecked ? undefined : window.index.find(window.digest(job))?.offset;
-    if (offset !== undefined)
-      earlier.push({ offset, id: new Uint8Array(job.id), group: job.group && utf8DecodeLossy(job.group) });
+    if (offset === undefined) return;
+    const key = window.rules.keyOf(job);
+    const group = job.group && utf8DecodeLossy(job.group);
+    earlier.push({ offset, id: new Uint8Array(job.id), key: key && new Uint8Array(key), group });
   });
   return earlier;
 }
@@ -54,19 +59,19 @@ export async function freedAmong(
   { read, search }: FateSource,
 ): Promise<Set<Offset>> {
   const { queueGroups } = partition.config;
-  const unnamed = queueGroups.includes(partition.topic) ? [partition.topic] : queueGroups;
+  const unnamed = unnamedQueues(partition);
   const queuesOf = ({ group }: EarlierJob): readonly string[] => (group === undefined ? unnamed : [group]);
   const asked = queueGroups.filter((name) => jobs.some((job) => queuesOf(job).includes(name)));
   const fates = new Map(await Promise.all(asked.map(async (name) => [name, await read(partition, name)] as const)));
   const deadlineMs = broker.clock.nowMs() + SEARCH_MS;
-  const isFreeIn = async (name: string, { offset, id }: EarlierJob): Promise<boolean> => {
+  const isFreeIn = async (name: string, { offset, id, key }: EarlierJob): Promise<boolean> => {
     const known = fates.get(name);
     if (offset < queueStart(partition, name).offset) return true;
     const isGivenUp = (at: Offset): boolean => ['failed', 'cancelled'].includes(fateAt(known, at));
     if (!isGivenUp(offset)) return false;
     if (known?.failed.length === 0) return true;
     // A failed job with this id may have been resent since, and the index has no resent jobs.
-    const query = { id, group: utf8Encode(name), startOffset: offset, deadlineMs };
+    const query = { id, key, group: utf8Encode(name), startOffset: offset, deadlineMs };
     const found = await search.find(broker.ledPartition(partition), query);
     return found.every((each) => each.offset < offset || isGivenUp(each.offset));
   };

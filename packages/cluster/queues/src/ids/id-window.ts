@@ -1,7 +1,8 @@
-import type { Offset, Random } from '@moldau/base';
+import { concatBytes, type Offset, type Random } from '@moldau/base';
 import { KeyDigest } from '@moldau/log';
 import type { DuplicateJob, JobIdCheck } from '@moldau/proto';
 import { type AcceptedJob, type IdDigest, IdIndex, type IdMemory } from './id-index.ts';
+import type { IdRules } from './id-rules.ts';
 import type { JobRecord } from './job-records.ts';
 
 /**
@@ -9,6 +10,10 @@ import type { JobRecord } from './job-records.ts';
  * minutes.
  */
 const RETRY_MS = 180_000;
+/** No name of a group has this byte, which is not UTF-8. */
+const BEFORE_KEY = Uint8Array.of(0xff);
+
+type Rules = Pick<IdRules, 'windowMs' | 'keyOf'>;
 
 /** A record of a batch whose id is checked. */
 export interface SentJob extends IdDigest {
@@ -18,29 +23,32 @@ export interface SentJob extends IdDigest {
 /** Decides which jobs of one partition are duplicates. */
 export class IdWindow {
   readonly index: IdIndex;
-  readonly windowMs: number;
+  readonly rules: Rules;
   readonly #ids: KeyDigest;
   readonly #groups: KeyDigest;
 
-  constructor(windowMs: number, memory: IdMemory, random: Random) {
+  constructor(rules: Rules, memory: IdMemory, random: Random) {
     this.index = new IdIndex(memory);
-    this.windowMs = windowMs;
+    this.rules = rules;
     this.#ids = KeyDigest.random(random);
     this.#groups = KeyDigest.random(random);
   }
 
   /** Returns the time of the oldest jobs that the index must have. */
   keptSinceMs(wallMs: number): number {
-    return wallMs - this.windowMs - RETRY_MS;
+    return wallMs - this.rules.windowMs - RETRY_MS;
   }
 
   /**
-   * Hashes the id and the group of a job. The two hashes have different secrets, so two jobs get the same XOR of them
-   * only by chance.
+   * Hashes the id of a job, and its group with the key that counts. The two hashes have different secrets, so two jobs get
+   * the same XOR of them only by chance.
    */
-  digest({ id, group, offsetDelta }: JobRecord): SentJob {
+  digest(job: JobRecord): SentJob {
+    const { id, group, offsetDelta } = job;
+    const key = this.rules.keyOf(job);
     this.#ids.update(id);
-    if (group === undefined) this.#groups.words.fill(0);
+    if (key !== undefined) this.#groups.update(concatBytes(group ? [group, BEFORE_KEY, key] : [BEFORE_KEY, key]));
+    else if (group === undefined) this.#groups.words.fill(0);
     else this.#groups.update(group);
     return { high: this.#word(0), middle: this.#word(1), low: this.#word(2), offsetDelta };
   }
@@ -58,7 +66,7 @@ export class IdWindow {
         if (other.high === job.high && other.middle === job.middle && other.low === job.low) return false;
       seen.set(slot, job);
       const first = this.index.find(job);
-      return first === undefined || wallMs - first.timeMs >= this.windowMs || freed?.has(first.offset) === true;
+      return first === undefined || wallMs - first.timeMs >= this.rules.windowMs || freed?.has(first.offset) === true;
     });
   }
 

@@ -14,6 +14,7 @@ import type { BrokerView, Partition, PartitionLeader, ProduceRejection } from '.
 import { earlierJobs, type FateSource, freedAmong } from './freed-ids.ts';
 import type { AcceptedJob } from './id-index.ts';
 import { BrokerIdMemory } from './id-memory.ts';
+import { IdRules } from './id-rules.ts';
 import { IdWindow, type SentJob } from './id-window.ts';
 import { sentJobs } from './sent-jobs.ts';
 import { type OffsetRange, offsetSince, readJobs } from './stored-jobs.ts';
@@ -55,6 +56,7 @@ interface JobBatch<A = Appended> {
 interface LedWindow {
   readonly leader: PartitionLeader;
   readonly window: IdWindow;
+  readonly rules: IdRules;
   /** The part of the log that the index lacks; undefined until it is known. */
   unread: OffsetRange | undefined;
   /** The difference between the wall clock and the monotonic clock when the index was begun. */
@@ -187,12 +189,9 @@ export class JobDeduplication {
     const { clock } = this.#broker;
     if (known !== undefined && isCurrent(partition, known, clock)) return known;
     known?.window.index.expire(Infinity);
-    const window = new IdWindow(
-      partition.config.jobIdWindowMs,
-      this.#memory.of(partition.topicId),
-      this.#broker.random,
-    );
-    const led = { leader, window, unread: undefined, clockOffsetMs: clockOffsetMs(clock), hasPresentJob: false };
+    const rules = new IdRules(partition);
+    const window = new IdWindow(rules, this.#memory.of(partition.topicId), this.#broker.random);
+    const led = { leader, window, rules, unread: undefined, clockOffsetMs: clockOffsetMs(clock), hasPresentJob: false };
     this.#led.set(partition, led);
     return led;
   }
@@ -260,10 +259,11 @@ async function load(
   }
 }
 
-/** Whether the index is still complete. A mirror appends without updating it, and a longer window needs older ids. */
-function isCurrent({ leader, config }: Partition, led: LedWindow, clock: Clock): boolean {
+/** Whether the index is still complete. A mirror appends without updating it, and other rules need other entries. */
+function isCurrent(partition: Partition, led: LedWindow, clock: Clock): boolean {
+  const { leader, config } = partition;
   if (Math.abs(clockOffsetMs(clock) - led.clockOffsetMs) > CLOCK_JUMP_MS_MAX) return false;
-  return leader === led.leader && config.mirrorState === 'none' && config.jobIdWindowMs === led.window.windowMs;
+  return leader === led.leader && config.mirrorState === 'none' && led.rules.holdIn(partition);
 }
 
 function isLoaded({ unread }: LedWindow): boolean {

@@ -19,6 +19,7 @@ export interface JobRecord {
   readonly id: Uint8Array;
   /** The only group that gets this job; undefined for all groups. */
   readonly group: Uint8Array | undefined;
+  readonly key: Uint8Array | undefined;
   /** Whether its id is never taken for a duplicate: it is a dead letter or a resent job, or has a default id. */
   readonly isUnchecked: boolean;
 }
@@ -56,6 +57,7 @@ export function* walkJobs(
   let fields = 0;
   for (let index = 0; index < recordCount; index++) {
     cursor.nextRecord();
+    const { keyStart, keyBytes } = cursor;
     let id: Uint8Array | undefined;
     let group: Uint8Array | undefined;
     let firstId: Uint8Array | undefined;
@@ -76,8 +78,10 @@ export function* walkJobs(
     const isUnchecked = isCopy || id === undefined;
     id ??= firstId?.subarray(0, firstId.lastIndexOf(SPACE));
     id ??= schedule && tick && tickKey({ schedule: utf8DecodeLossy(schedule), tick: utf8DecodeLossy(tick) });
-    if (id !== undefined)
-      visit({ offsetDelta: cursor.offsetDelta, id, group: isLetter ? undefined : group, isUnchecked });
+    if (id !== undefined) {
+      const key = keyBytes < 0 ? undefined : records.subarray(keyStart, keyStart + keyBytes);
+      visit({ offsetDelta: cursor.offsetDelta, id, key, group: isLetter ? undefined : group, isUnchecked });
+    }
     if (++fields % FIELDS_PER_STEP === 0) yield;
   }
 }

@@ -37,6 +37,8 @@ interface SearchedLog {
 interface JobQuery {
   readonly id: Uint8Array;
   readonly group: Uint8Array;
+  /** With it, jobs that have another key or none are left out. */
+  readonly key?: Uint8Array | undefined;
   /** Jobs below this offset are wanted only within the window of ids. */
   readonly startOffset: Offset;
   readonly deadlineMs: number;
@@ -113,10 +115,11 @@ export class JobSearch {
       checkLeader(partition, log.leader);
       const hashes: number[] = [];
       const range = { first, end: summary?.end ?? next?.first ?? highWatermark };
-      const read = await readJobs(broker, partition, range, ({ id, group = query.group, offsetDelta }, header) => {
+      const read = await readJobs(broker, partition, range, ({ id, key, group = query.group, offsetDelta }, header) => {
         if (summary === undefined) hashes.push(xxhash32(id));
         const offset = header.baseOffset + offsetDelta;
         if (offset < start || !bytesEqual(id, query.id) || !bytesEqual(group, query.group)) return;
+        if (query.key !== undefined && !(key !== undefined && bytesEqual(key, query.key))) return;
         if (found.push(FoundJob.create({ offset, timestampMs: header.maxTimestamp })) > FOUND_MAX) found.shift();
       });
       first = read.end;

@@ -8,7 +8,7 @@ import { IdWindow } from '../../src/ids/id-window.ts';
 test('window of ids: decides as a map of all ids does, and frees its memory', () => {
   const random = new SimRandom('window');
   const memory = new BrokerIdMemory(100_000);
-  const window = new IdWindow(60_000, memory.of('topic'), random);
+  const window = new IdWindow({ windowMs: 60_000, keyOf: () => undefined }, memory.of('topic'), random);
   const model = new Map<string, { offset: number; timeMs: number }>();
   const draw = (end: number): number => Math.floor(random.between(0, end));
   for (let offset = 0, timeMs = 0; offset < 10_000; offset += 10, timeMs += draw(6000)) {
@@ -24,6 +24,7 @@ test('window of ids: decides as a map of all ids does, and frees its memory', ()
       window.digest({
         id: utf8Encode(id),
         group: group ? utf8Encode(group) : undefined,
+        key: undefined,
         offsetDelta,
         isUnchecked: false,
       }),

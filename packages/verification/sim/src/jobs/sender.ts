@@ -149,7 +149,7 @@ class Sender {
       return { ...job, key: undefined, id: `distant-${size}`, dueMs: wallMs + DISTANT_MS };
     const dueMs = wallMs + (random.chance(plan.delayedShare) ? randomInteger(random, 1, DELAY_MS_MAX) : 0);
     const number = Math.floor(world.nowMs / IDS.everyMs + random.between(0, IDS.count));
-    // An id is sure to be recognised only with the same key.
+    // In an ordered queue, each key has its own ids.
     const key = `key-${number % plan.keys}`;
     if (random.chance(plan.idShare)) return { ...job, dueMs, key, id: `id-${number}` };
     return { ...job, dueMs, key: random.chance(KEYLESS_SHARE) ? undefined : key, id: undefined };

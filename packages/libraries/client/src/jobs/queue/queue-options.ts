@@ -11,7 +11,7 @@ export interface JobOptions<Key = string> extends SendOptions {
   readonly key?: Key | null | undefined;
   /**
    * Id of the job; by default a unique one. A second job with this id within `idWindow` is dropped. With `orderBy:
-   * 'key'`, it is dropped only if it also has the same key.
+   * 'key'`, each key has its own ids.
    */
   readonly id?: string | undefined;
   readonly headers?: HeadersInit | undefined;

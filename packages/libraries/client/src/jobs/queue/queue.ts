@@ -1,4 +1,4 @@
-import { type Clock, RecentlyUsed, stringifiable } from '@moldau/base';
+import { type Clock, stringifiable } from '@moldau/base';
 import { newJobStamp, type RecordHeader, stampedJobId } from '@moldau/records';
 import type { Admin } from '../../admin/admin.ts';
 import type { BaseClient } from '../../admin/base-client.ts';
@@ -22,8 +22,6 @@ import { QueuePresence } from './queue-presence.ts';
 import type { QueueParts } from './queue-setup.ts';
 import { QueueSchedules, type SchedulesContext } from './schedules.ts';
 
-/** Number of the latest ids of an ordered queue whose partitions a sender remembers. */
-const NOTED_IDS_MAX = 10_000;
 const REQUEST_TIMEOUT_MS = 30_000;
 /** Work that takes longer outlives most callers. */
 const REQUEST_TIMEOUT_RANGE = { min: 1, max: 86_400_000 };
@@ -53,7 +51,6 @@ export class Queue<Key = string, Value = unknown, ReadKey = Key, ReadValue = Val
   /** Undefined without `result` in the declaration. */
   readonly #caller: Caller | undefined;
   readonly #clock: Clock;
-  readonly #idPartitions = new RecentlyUsed<string, number>({ entriesMax: NOTED_IDS_MAX });
 
   /** @internal Programs call `client.queue()`. */
   constructor(context: QueueContext, declared: DeclaredQueue<Key, ReadKey, Value, ReadValue, unknown, Result>) {
@@ -116,7 +113,6 @@ export class Queue<Key = string, Value = unknown, ReadKey = Key, ReadValue = Val
       .send(topic, record, signal ? { delay, at, signal } : { delay, at })
       .catch((error: unknown) => this.#presence.explain(error));
     const { partition, offset } = sent;
-    if (id !== undefined && this.#declared.rules.orderBy === 'key') this.#notePartition(id, partition);
     return stringifiable({
       id: id ?? stampedJobId(this.#names, sent, stamp),
       partition,
@@ -199,15 +195,6 @@ export class Queue<Key = string, Value = unknown, ReadKey = Key, ReadValue = Val
 
   get #names(): Pick<JobFilter, 'group' | 'topic'> {
     return { group: this.#declared.name, topic: this.#declared.topic.name };
-  }
-
-  /** Warns of an id that has gone to two partitions, each of which finds only its own duplicates. */
-  #notePartition(id: string, partition: number): void {
-    const before = this.#idPartitions.get(id) ?? partition;
-    this.#idPartitions.set(id, partition);
-    if (before === partition) return;
-    const reason = 'an earlier job had this id and another key, and both run: give the jobs of one id the same key';
-    this.#context.source.ports.logger.warn('queue.id_with_other_key', { ...this.#names, id, reason });
   }
 
   /** Returns the admin when the queue is set up. */

@@ -288,12 +288,28 @@ test('queue: a name that no topic can have is refused in the declaration', () =>
   expect(() => defineQueue('m'.repeat(247), { value: string() })).toThrow(/^a queue cannot be named .* shorter name/);
 });
 
-test('queue: an ordered queue warns of an id that runs twice because it came with another key', async () => {
-  const queue = connect().queue(defineQueue('rekeyed', { value, orderBy: 'key', partitions: 4 }));
-  for (const key of 'aa') await queue.send(key, { id: 'same', key });
-  expect(events('queue.id_with_other_key')).toEqual([]);
-  for (const key of 'bcde') await queue.send(key, { id: 'same', key });
-  expect(events('queue.id_with_other_key')[0]).toMatchObject({ id: 'same' });
+test.for([1, 4])('queue: in an ordered queue of %i partitions, each key has its own ids', async (partitions) => {
+  const queue = connect().queue(defineQueue(`rekeyed-${partitions}`, { value, orderBy: 'key', partitions }));
+  const dropped = async (keys: string): Promise<string[]> => {
+    const sent = await Promise.all([...keys].map((key) => queue.send(key, { id: 'same', key })));
+    return [...keys].filter((_, index) => sent[index]?.duplicate);
+  };
+  expect(await dropped('abcdea')).toEqual(['a']);
+  expect(await dropped('bf')).toEqual(['b']);
+  expect(await queue.cancel('same')).toMatchObject({ outcome: 'changed' });
+  expect((await queue.jobs()).jobs).toEqual([]);
+  expect(await dropped('ab')).toEqual([]);
+});
+
+test("queue: a failed job of an ordered queue frees its id, although another key's job has it too", async () => {
+  const declared = defineQueue('refailed', { value, orderBy: 'key', partitions: 1, retries: 0 });
+  const client = connect();
+  const queue = client.queue(declared);
+  const send = (key: string): Promise<SentJob> => queue.send(key, { id: 'same', key });
+  for (const key of 'ab') await send(key);
+  await using _ = client.worker(declared, {}, ({ key }) => (key === 'a' ? Promise.reject(new Error('no')) : undefined));
+  await expect.poll(async () => (await queue.job('@0:0')).state, { timeout: 10_000 }).toBe('failed');
+  expect([(await send('a')).duplicate, (await send('b')).duplicate]).toEqual([false, true]);
 });
 
 test('queue: a delayed job that is sent over kafka:// keeps its delay and its place, without a warning', async () => {
