@@ -65,7 +65,8 @@ export class FailoverKeeper {
     const seen = this.#seen.record?.target ?? NO_MIRROR_TARGET;
     const isVerified =
       seen.wantedFence === undefined || (!seen.isFenceDue && clock.nowMs() - this.#verifiedMs < VERIFY_EVERY_MS);
-    if (!isUnderWay(seen) && agrees(link, seen) && isVerified) return;
+    // A command may have ended after a write of the link that does not count, and a paused mirror has no other round.
+    if (!isUnderWay(seen) && agrees(link, seen) && isVerified) return await store.secure(call);
     const control = await controlOf(this.#of, call);
     const { phase, isRunning } = control.state;
     if (phase === 'failing-back' || (isRunning && !control.hasLapsed)) return;

@@ -15,7 +15,7 @@ import { EARLIEST, LATEST, listOffsets, partsOf } from '@moldau/client/parts';
 import { MIRRORS_TOPIC } from '@moldau/metadata';
 import { type MessageCodec, MirrorLink, MirrorProgress } from '@moldau/proto';
 import { type Call, hasCode, mapConcurrently, withDeadline } from '../cluster/call.ts';
-import { checkGuard } from './mirror-control.ts';
+import { checkGuard, overtakenError } from './mirror-control.ts';
 import { type Condition, StoreContent } from './store-content.ts';
 
 /** The partition with the links into a cluster. Its values are in proto/moldau/mirror/v1/records.proto. */
@@ -23,6 +23,8 @@ const AT = { topic: MIRRORS_TOPIC, partition: 0 };
 const READ_OFFSET_HEADER = 'read.offset';
 const REPLACED_OFFSET_HEADER = 'replaced.offset';
 const READ_BYTES = 1024 * 1024;
+/** Each further write means that another process has written the link at the same moment. */
+const LINK_WRITES_MAX = 8;
 const TOPIC_CONFIGS = {
   'cleanup.policy': 'compact',
   'compression.type': 'uncompressed',
@@ -58,7 +60,6 @@ export class LinkStore {
   readonly #reads = { begun: 0, ended: 0 };
   #read = { topicId: '', endOffset: 0, leaderEpoch: -1 };
   #refreshed: Promise<unknown> = Promise.resolve();
-  #watched: { readonly key: string; readonly values: Uint8Array[] } | undefined;
   #producer: ReturnType<typeof producerOf> | undefined;
 
   constructor(client: Client) {
@@ -175,20 +176,6 @@ export class LinkStore {
     await this.#put(`link/${link.name}`, MirrorLink.encode(link), call);
   }
 
-  /** Stores a link, and returns the versions that others had stored since the last refresh. @throws MoldauError */
-  async overwriteLink(link: MirrorLink, call: Call): Promise<MirrorLink[]> {
-    const values: Uint8Array[] = [];
-    this.#watched = { key: `link/${link.name}`, values };
-    try {
-      await this.putLink(link, call);
-      await this.refresh(call);
-    } finally {
-      this.#watched = undefined;
-    }
-    const own = values.findLastIndex((value) => bytesEqual(value, MirrorLink.encode(link)));
-    return values.slice(0, Math.max(own, 0)).map((value) => MirrorLink.decode(value));
-  }
-
   putProgress(name: string, progress: MirrorProgress, call: Call): Promise<void> {
     return this.#put(`progress/${name}`, MirrorProgress.encode(progress), call);
   }
@@ -214,14 +201,20 @@ export class LinkStore {
         await this.#putUnlessChanged(key, this.#content.values.get(key) ?? null, call);
   }
 
-  /** Changes fields of the latest version of a link, so that a long command does not undo another. @throws MoldauError */
+  /** Changes fields of the latest version of a link. However late it arrives, it undoes no other change. @throws MoldauError */
   async updateLink(name: string, change: (link: MirrorLink) => Partial<MirrorLink>, call: Call): Promise<MirrorLink> {
-    await this.refresh(call);
-    const link = this.link(name);
-    const written = { ...link, ...change(link) };
-    await this.putLink(written, call);
-    await this.refresh(call);
-    return written;
+    const key = `link/${name}`;
+    for (let writes = 0; writes < LINK_WRITES_MAX; writes++) {
+      await this.refresh(call);
+      const link = this.link(name);
+      await checkGuard(this.#client, call);
+      // Another task may have refreshed the store meanwhile.
+      if (!this.isCurrent(link)) continue;
+      const written = { ...link, ...change(link) };
+      if ((await this.#putUnlessChanged(key, MirrorLink.encode(written), call)) === this.#content.version(key)) return written;
+      await this.secure(call);
+    }
+    throw overtakenError(name);
   }
 
   /** Removes all records of a link, the link itself last. @throws MoldauError */
@@ -320,8 +313,6 @@ export class LinkStore {
 
   #startOver(topicId: string): void {
     this.#next = new StoreContent();
-    // Versions that are read a second time are no news.
-    this.#watched = undefined;
     this.#history = new CopyHistory(this.#client, AT);
     this.#read = { topicId, endOffset: 0, leaderEpoch: -1 };
   }
@@ -330,7 +321,6 @@ export class LinkStore {
     if (message.key === null) return;
     const [key, value] = [utf8Decode(message.key), message.value && Uint8Array.from(message.value)];
     this.#next.apply({ key, value, offset: Number(message.offset), condition: conditionOf(message) });
-    if (value !== null && key === this.#watched?.key) this.#watched.values.push(value);
   }
 
   #decoded<T>(key: string, codec: MessageCodec<T>): T | undefined {

@@ -9,7 +9,6 @@ import { namesOf, reservedTopicIn } from '../cluster/name-patterns.ts';
 import { configOf, isCopy, listCopies, listTopics, setConfigs, sourceTopics, targetTopics } from '../cluster/topics.ts';
 import { findDifferences } from '../compare/differences.ts';
 import { controlOf, scopeOf } from '../link/adoption.ts';
-import { storeChange } from '../link/link-changes.ts';
 import { LinkStore } from '../link/link-store.ts';
 import { describeMirror, MirrorControl } from '../link/mirror-control.ts';
 import { STATE_SYNCS } from '../sync/state-syncs.ts';
@@ -195,7 +194,7 @@ async function updateWorkingLink(of: Stored, change: Partial<MirrorLink>, call: 
   // The end of a step stores the patterns with which it began.
   if (control.state.phase !== 'copying' && Object.keys(scopeOf(store.link(name))).some((field) => field in change))
     throw underWayError('failover', name);
-  await storeChange(store, workingLink(store, name), change, control.guarded(call));
+  await store.updateLink(name, () => ({ ...workingLink(store, name), ...change }), control.guarded(call));
   await controlOf(of, call);
   return workingLink(store, name);
 }

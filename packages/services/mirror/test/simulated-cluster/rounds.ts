@@ -1,11 +1,11 @@
 import type { RpcChannel } from '@moldau/base';
-import { Client, MoldauError } from '@moldau/client';
+import { Client, MoldauError, string } from '@moldau/client';
 import { partsOf } from '@moldau/client/parts';
 import { expect, vi } from 'vitest';
 import { planFailback } from '../../src/index.ts';
-import { LinkStore } from '../../src/link/link-store.ts';
+import { type Entry, LinkStore } from '../../src/link/link-store.ts';
 import type { StateSync, SyncRound } from '../../src/sync/state-sync.ts';
-import { CALL, LINK, type MirrorWorld } from './mirror-world.ts';
+import { CALL, LINK, type MirrorWorld, type Site } from './mirror-world.ts';
 
 export async function startLink(world: MirrorWorld): Promise<void> {
   const { east } = world;
@@ -69,4 +69,13 @@ export async function loseChange(
 export async function failbackWarnings(world: MirrorWorld): Promise<readonly string[]> {
   const wanted = { name: LINK, sourceAddresses: world.west.kafka, sourceProfile: '' };
   return (await planFailback(world.clusters(world.west, world.east), wanted, CALL)).warnings;
+}
+
+/** Returns the value of an entry that compaction would keep. */
+export async function lastValue<T>({ client }: Site, { kind, codec }: Entry<T>): Promise<T | undefined> {
+  const assignments = [{ topic: '__mirrors', partition: 0, from: 'earliest' }] as const;
+  await using consumer = client.consumer({ assignments, until: 'end', key: string() });
+  let last: Uint8Array | null = null;
+  for await (const { key, value } of consumer) if (key === `${kind}/${LINK}`) last = value;
+  return last === null ? undefined : codec.decode(last);
 }
