@@ -212,7 +212,8 @@ export class LinkRun {
     this.#unplanned = new Set(plan.blocked.flatMap(({ topic, why }) => (why === 'failed' ? [] : topic)));
     // The guard asks again, but it throws. A link that has changed by now is no problem to report.
     const isDue = changesTopics(plan) && (await this.#mayChange());
-    const guarded = isDue && (await guardedCall(clusters.target, { link, mayChange: this.#mayChange }, call));
+    const round = { link, store: this.#state.store, mayChange: this.#mayChange };
+    const guarded = isDue && (await guardedCall(clusters.target, round, call));
     const failures = guarded ? await applyTopicPlan(clusters.target, plan, guarded) : [];
     if (isDue) await this.#list();
     else this.#startAndStop();

@@ -211,7 +211,8 @@ export class LinkStore {
       // Another task may have refreshed the store meanwhile.
       if (!this.isCurrent(link)) continue;
       const written = { ...link, ...change(link) };
-      if ((await this.#putUnlessChanged(key, MirrorLink.encode(written), call)) === this.#content.version(key)) return written;
+      if ((await this.#putUnlessChanged(key, MirrorLink.encode(written), call)) === this.#content.version(key))
+        return written;
       await this.secure(call);
     }
     throw overtakenError(name);

@@ -1,21 +1,15 @@
-import { MoldauError, string } from '@moldau/client';
+import { MoldauError } from '@moldau/client';
 import { MirroredTeams, MirrorLink } from '@moldau/proto';
 import { expect, test, vi } from 'vitest';
 import { LinkStore } from '../../src/link/link-store.ts';
 import { KNOWN } from '../../src/sync/groups/group-sync.ts';
-import { runItemRound } from '../../src/sync/rounds/item-round.ts';
+import { USER_SYNC } from '../../src/sync/rights/user-sync.ts';
+import { compareAndList, runItemRound } from '../../src/sync/rounds/item-round.ts';
 import { runUndisturbed } from '../../src/sync/rounds/undisturbed-round.ts';
-import { CALL, LINK, MirrorWorld, type Site } from './mirror-world.ts';
-import { staff } from './rights.ts';
-
-/** Returns the value that compaction would keep. */
-async function lastValue({ client }: Site) {
-  const assignments = [{ topic: '__mirrors', partition: 0, from: 'earliest' }] as const;
-  await using consumer = client.consumer({ assignments, until: 'end', key: string() });
-  let last: Uint8Array | null = null;
-  for await (const { key, value } of consumer) if (key === `groups/${LINK}`) last = value;
-  return last === null ? undefined : KNOWN.codec.decode(last);
-}
+import { CALL, LINK, MirrorWorld } from './mirror-world.ts';
+import { storeOldLink } from './old-data.ts';
+import { staff, WORLD } from './rights.ts';
+import { lastValue, loseChange, runRound } from './rounds.ts';
 
 test.each([
   ['a newer value', { groupIds: ['new'] }],
@@ -28,13 +22,13 @@ test.each([
     await using late = await LinkStore.open(west.client, CALL);
     await (right ? store.put(KNOWN, LINK, right, CALL) : store.clear(LINK, CALL));
     await late.putUnlessChanged(KNOWN, LINK, { groupIds: ['late'] }, CALL);
-    expect(await lastValue(west)).toEqual({ groupIds: ['late'] });
+    expect(await lastValue(west, KNOWN)).toEqual({ groupIds: ['late'] });
 
     await using next = await LinkStore.open(west.client, CALL);
     expect(next.get(KNOWN, LINK)).toEqual(right);
     const round = { link: MirrorLink.create({ name: LINK }), store: next, copies: [], mayChange: async () => true };
     await runUndisturbed(round, { target: west.client, entries: [] }, () => Promise.resolve(), CALL);
-    expect(await lastValue(west)).toEqual(right);
+    expect(await lastValue(west, KNOWN)).toEqual(right);
   }),
 );
 
@@ -49,10 +43,31 @@ test('conditional write: a late round adds nothing to a new mirror of the same n
     await runItemRound(
       { link, store, copies: [], mayChange: async () => false },
       { target: west.client, list },
-      async (round) => round.recordAgain(({ memberships }) => ({ memberships: [...memberships, staff('old')] })),
+      (round) =>
+        compareAndList(
+          round,
+          async () => ({ memberships: [staff('new'), staff('old')] }),
+          ({ memberships }) => memberships.map(({ user }) => user),
+        ),
       CALL,
     );
     expect(store.get(list, LINK)).toEqual({ memberships: [staff('new')] });
+  }));
+
+test('late request: a member of a mirror without a record does not arrive after it has left the list', () =>
+  MirrorWorld.run(WORLD, async (world) => {
+    const { east, west } = world;
+    await storeOldLink(world, { state: 'active', topics: ['t'], moved: [] });
+    await using store = new LinkStore(west.client);
+    await store.updateLink(LINK, () => ({ copiesUsers: true }), CALL);
+    await east.admin.addTeamMembers([staff('ann')]);
+    const send = await loseChange(world, USER_SYNC);
+    await east.admin.removeTeamMembers([staff('ann')]);
+    await runRound(world, USER_SYNC);
+    await send();
+    await world.sleep(100);
+    await runRound(world, USER_SYNC);
+    expect((await west.admin.describeTeams()).memberships).toEqual([]);
   }));
 
 test('late write of the link: an interrupted failover keeps the points of the topics that it has opened', () =>

@@ -62,7 +62,7 @@ export class AclUpdate {
     for (const part of inParts(missing, ACLS_PER_CALL)) {
       const failed = await this.#create(part);
       rejected.push(...failed);
-      this.#noteCreated(part.filter((acl) => !failed.some((each) => each.acl === acl)));
+      this.#created.push(...part.filter((acl) => !failed.some((each) => each.acl === acl)));
     }
     // A failback deletes the originals of recorded ACLs that this cluster lacks.
     for (const { acl } of rejected) this.#kept.delete(aclKey(acl));
@@ -137,12 +137,6 @@ export class AclUpdate {
     // A running round may have seen these grants, and must not note them as delivered. A later one fences this call.
     if (acls.some(isWideGrant)) await round.put(DELIVERED, { keys });
     await deleteAcls(partsOf(target), acls, guarded);
-  }
-
-  #noteCreated(created: readonly Acl[]): void {
-    if (created.length === 0) return;
-    this.#created.push(...created);
-    this.#context.round.recordAgain(({ acls }) => ({ acls: [...byKey([...acls, ...this.#created]).values()] }));
   }
 
   async #create(acls: readonly Acl[]): Promise<Uncopied[]> {

@@ -4,7 +4,7 @@ import { alterTeams, partsOf } from '@moldau/client/parts';
 import { membershipsWithout, membershipText } from '@moldau/metadata';
 import { MirroredTeams } from '@moldau/proto';
 import { type Call, type Clusters, failureOf, hasCode, inParts } from '../../cluster/call.ts';
-import { type ItemList, type ItemRound, runItemRound } from '../rounds/item-round.ts';
+import { type ItemList, type ItemRound, reverseList, runItemRound } from '../rounds/item-round.ts';
 import { listedOnlyIn, type Sides } from '../rounds/listed-items.ts';
 import { isOvertaken } from '../rounds/undisturbed-round.ts';
 import type { Reversal, SyncProblem, SyncRound } from '../state-sync.ts';
@@ -29,7 +29,6 @@ async function copyTeams(clusters: Clusters, round: ItemRound<MirroredTeams>, ca
   const admin = clusters.target.admin();
   let owned = store.get(OWNED_TEAMS, link.name)?.memberships ?? [];
   const isCopied = ({ team }: TeamMembership): boolean => !target.superTeams.includes(team);
-  const added: TeamMembership[] = [];
   let isSending = false;
   const add = async (part: readonly TeamMembership[]): Promise<void> => {
     // A rejected membership must not be recorded, or a failback would remove its original.
@@ -39,10 +38,6 @@ async function copyTeams(clusters: Clusters, round: ItemRound<MirroredTeams>, ca
     isSending = true;
     await alterTeams(partsOf(clusters.target), 'additions', part, await round.callToSet());
     isSending = false;
-    added.push(...part);
-    round.recordAgain(({ memberships }) => ({
-      memberships: [...membershipsWithout(memberships, added), ...added],
-    }));
   };
   const remove = async (part: readonly TeamMembership[]): Promise<void> => {
     await round.fence();
@@ -82,10 +77,8 @@ async function copyTeams(clusters: Clusters, round: ItemRound<MirroredTeams>, ca
 
 /** The memberships that followed the old source now follow the new one. @throws MoldauError */
 export async function reverseTeams(target: Client, reversal: Reversal, call: Call): Promise<void> {
-  const { link, store, oldStore } = reversal;
-  const owned = oldStore.get(OWNED_TEAMS, link.name);
+  const owned = await reverseList(reversal, OWNED_TEAMS, call);
   if (owned === undefined) return;
-  await store.put(OWNED_TEAMS, link.name, owned, call);
   const revoked = membershipsWithout(owned.memberships, (await target.admin().describeTeams(call)).memberships);
   await withhold(reversal, { kind: 'members', keys: revoked.map(keyOf) }, call);
 }

@@ -13,9 +13,9 @@ import {
 import { type Call, type Clusters, failureOf, inParts } from '../../cluster/call.ts';
 import { someNames } from '../../cluster/some-names.ts';
 import { checkSource } from '../../cluster/topics.ts';
-import { compareFenced, type ItemList, type ItemRound, runItemRound } from '../rounds/item-round.ts';
-import { listedOnlyIn, type Sides } from '../rounds/listed-items.ts';
-import { firstRound, type Reversal, type StateSync, type SyncProblem, type SyncRound } from '../state-sync.ts';
+import { compareAndList, type ItemList, type ItemRound, reverseList, runItemRound } from '../rounds/item-round.ts';
+import { listedOnlyIn } from '../rounds/listed-items.ts';
+import { firstRound, type StateSync, type SyncProblem, type SyncRound } from '../state-sync.ts';
 import type { RightsOfBoth } from './excess-rights.ts';
 import { membersOnlyIn, reverseTeams, syncTeams } from './team-sync.ts';
 import { withheldAmong, withheldEntry, withheldProblems, withhold } from './withheld-rights.ts';
@@ -84,14 +84,17 @@ export const USER_SYNC: StateSync = {
   },
 
   async removed({ source, target }, of, call) {
-    const listed = of.link.copiesUsers ? (of.oldStore.get(OWNED, of.link.name)?.users ?? []) : [];
+    if (!of.link.copiesUsers) return [];
+    const sides = { having: target, lacking: source };
+    const listed = of.oldStore.get(OWNED, of.link.name)?.users ?? [];
+    const names = listed.map(({ user }) => user);
+    const users = await listedOnlyIn(sides, names, (client) => namesIn(client, call));
     // The list has two fingerprints until a round has seen the new keys in the target.
     const changing = listed.filter(({ fingerprints }) => fingerprints.length > 1);
-    const { users, members } = await usersOnlyIn({ having: target, lacking: source }, of, call);
     // Whoever runs a failback need not have the right to compare keys.
     return [
       ...users.map((user) => `user ${user} (who stays if the password here is newer than its copy)`),
-      ...members,
+      ...(await membersOnlyIn(sides, of, call)),
       ...changing.map(
         ({ user }) => `the newest password of ${user} (unless its copy arrived, or you have set it since)`,
       ),
@@ -99,10 +102,8 @@ export const USER_SYNC: StateSync = {
   },
 
   async reverse(clusters, reversal, call) {
-    const { link, store, oldStore } = reversal;
-    if (!link.copiesUsers) return;
-    const users = oldStore.get(OWNED, link.name)?.users ?? [];
-    await store.put(OWNED, link.name, { users }, call);
+    if (!reversal.link.copiesUsers) return;
+    const users = (await reverseList(reversal, OWNED, call))?.users ?? [];
     const existing = new Set(await namesIn(clusters.target, call));
     const keys = users.map(({ user }) => user).filter((user) => !existing.has(user));
     await withhold(reversal, { kind: 'users', keys }, call);
@@ -111,18 +112,6 @@ export const USER_SYNC: StateSync = {
     await USER_SYNC.copy(clusters, firstRound(reversal, call), call);
   },
 };
-
-/** Names the copied users and memberships that only one cluster has. */
-async function usersOnlyIn(
-  sides: Sides,
-  of: Pick<Reversal, 'link' | 'oldStore'>,
-  call: Call,
-): Promise<Record<'users' | 'members', string[]>> {
-  if (!of.link.copiesUsers) return { users: [], members: [] };
-  const listed = of.oldStore.get(OWNED, of.link.name)?.users.map(({ user }) => user) ?? [];
-  const users = await listedOnlyIn(sides, listed, (client) => namesIn(client, call));
-  return { users, members: await membersOnlyIn(sides, of, call) };
-}
 
 /** Returns the users of the target whom the source lacks, and those whose password the link cannot replace. */
 export async function ownUsers(
@@ -148,35 +137,25 @@ async function copyUsers(
   copyTeams: () => Promise<SyncProblem[]>,
   call: Call,
 ): Promise<SyncProblem[]> {
-  const { link, store, mayChange } = round;
-  const compare = () => compareUsers(clusters, round, call);
-  const { wanted, results, users } = await compareFenced(round, compare, keysOf);
+  const found = await compareAndList(round, () => compareUsers(clusters, round, call), keysOf);
+  if (found === undefined) return [];
+  const { wanted, results } = found;
   // Before the keys, so that the denials of a team hold from a user's first login.
   const ofTeams = await copyTeams().catch((error: unknown) => [
     loss(`teams are not copied: ${failureOf(error, call.signal).message}`),
   ]);
-  const isRecorded = JSON.stringify(users) === JSON.stringify(store.get(OWNED, link.name)?.users ?? []);
-  // The old and the new fingerprint are recorded first, so the user stays the link's wherever this round ends.
-  if (!isRecorded) {
-    if (!(await mayChange())) return [];
-    await round.put(OWNED, { users });
-  }
   const changed = new Set(results.filter(({ isChanged }) => isChanged).map(({ user }) => user));
   const existing = new Set(changed.size === 0 ? [] : await namesIn(clusters.target, call));
   const lacking = [...changed].filter((user) => !existing.has(user));
   const withheld = await withheldAmong(round, { kind: 'users', lacking, keyOf: (user) => user });
   for (const user of withheld) changed.delete(user);
-  const imported: ImportedUser[] = [];
   for (const part of inParts(
     wanted.filter(({ user }) => changed.has(user)),
     USERS_PER_CALL,
   )) {
-    if (!(await mayChange())) return [];
+    if (!(await round.mayChange())) return [];
     const { [MIRROR_GUARD]: guard } = await round.callToSet();
-    const outcomes = await importUsers(clusters.target, { users: part, validateOnly: false, guard }, call);
-    results.push(...outcomes);
-    imported.push(...outcomes.filter(({ isChanged }) => isChanged));
-    if (imported.length > 0) round.recordAgain((stored) => merged([...stored.users, ...imported]));
+    results.push(...(await importUsers(clusters.target, { users: part, validateOnly: false, guard }, call)));
   }
   const expected = [NO_ERROR, ...LEFT_ALONE.map(({ code }) => errorNumber(code))];
   const ofUsers = results.flatMap(({ user, outcome }) =>
@@ -189,15 +168,6 @@ async function copyUsers(
 
 function keysOf({ users }: MirroredUsers): string[] {
   return users.flatMap(({ user, fingerprints }) => fingerprints.map((each) => JSON.stringify([user, each])));
-}
-
-function merged(users: MirroredUsers['users']): MirroredUsers {
-  return {
-    users: Array.from(
-      Map.groupBy(users, ({ user }) => user),
-      ([user, same]) => ({ user, fingerprints: [...new Set(same.flatMap(({ fingerprints }) => fingerprints))] }),
-    ),
-  };
 }
 
 /** Asks the target what an import would do. Its own keys never leave it. */

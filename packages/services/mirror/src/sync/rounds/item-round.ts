@@ -8,9 +8,8 @@ import { itemEpochOf } from '@moldau/metadata';
 import type { MirrorItemKind } from '@moldau/proto';
 import type { Call } from '../../cluster/call.ts';
 import type { Entry, EntryKind } from '../../link/link-store.ts';
-import { MirrorControl } from '../../link/mirror-control.ts';
-import type { SyncRound } from '../state-sync.ts';
-import { controlForRound } from './guarded-call.ts';
+import type { Reversal, SyncRound } from '../state-sync.ts';
+import { controlForRound, openControl } from './guarded-call.ts';
 import { Overtaken, runUndisturbed, type UndisturbedRound } from './undisturbed-round.ts';
 
 /** The entry that lists the items of one kind which follow the source. */
@@ -25,14 +24,9 @@ export interface ItemRound<T> extends UndisturbedRound {
   callToRemove(): Promise<Call>;
   /**
    * Makes the target refuse all requests that are on their way to change items. The next write of the list may drop the items
-   * that the target is known to lack after this call. It does nothing until the controller has a record of the mirror.
+   * that the target is known to lack after this call.
    */
   fence(): Promise<void>;
-  /**
-   * Where {@link fence} does nothing, lists the items that the round has set once more, at the end of the
-   * attempt. Another round may have dropped them meanwhile, because it has not found them. The last call counts.
-   */
-  recordAgain(add: (stored: T) => T): void;
 }
 
 interface ItemScope<T> {
@@ -50,11 +44,8 @@ export function runItemRound<T, Result>(
   call: Call,
 ): Promise<Result> {
   const { link, store } = round;
-  let hasEpochs = false;
-  let owed: ((stored: T) => T) | undefined;
   const guardedByEpoch = async (attempt: UndisturbedRound): Promise<Call> => {
     const control = await controlForRound(target, attempt, call);
-    hasEpochs = control.state.turn > 0;
     const guard = call[MIRROR_GUARD] ?? control.guarded(call)[MIRROR_GUARD];
     return { ...call, [MIRROR_GUARD]: guard && { ...guard, itemEpoch: itemEpochOf(control.state, list.kind) } };
   };
@@ -71,49 +62,50 @@ export function runItemRound<T, Result>(
     },
     callToRemove: () => guardedByEpoch(attempt),
     async fence() {
-      const control = await attempt.read(MirrorControl.open(target, link, call));
-      if (control.state.turn === 0) return;
+      const control = await attempt.read(openControl(target, attempt, call));
       const { kind, epoch } = itemEpochOf(control.state, list.kind);
       const listOffset = store.version(list, link.name);
       await control.tryTo('raise-epoch', { itemEpoch: { kind, epoch: epoch + 1, listOffset } }, call);
       // The raise of another round does as well, if it is for the same version.
       if (itemEpochOf(control.state, kind).listOffset !== listOffset) throw new Overtaken();
     },
-    recordAgain(add) {
-      if (!hasEpochs) owed = add;
-    },
   });
-  const recordOwed = async (attempt: UndisturbedRound): Promise<void> => {
-    if (owed === undefined) return;
-    const stored = store.get(list, link.name);
-    // A mirror that was created again under this name must not get the items.
-    if (stored !== undefined && store.isCurrent(link)) await attempt.put(list, owed(stored));
-    owed = undefined;
-  };
-  const run = async (attempt: UndisturbedRound): Promise<Result> => {
-    await recordOwed(attempt);
-    const result = await work(itemRound(attempt));
-    await recordOwed(attempt);
-    return result;
-  };
-  return runUndisturbed(round, { target, entries: [list, ...entries] }, run, call);
+  return runUndisturbed(round, { target, entries: [list, ...entries] }, (attempt) => work(itemRound(attempt)), call);
 }
 
 /**
- * Compares the clusters for a round that writes a whole new list. If that would drop an item, it fences and compares again.
+ * Compares the clusters, and stores the new list. If that would drop an item, it first fences and compares again. Returns
+ * undefined if the list cannot be stored, because the link has changed.
  *
- * @param compare its result includes the new list
+ * @param compare its result includes the new list. That has the old and the new value of an item that is to change, so the
+ *   item stays the link's wherever the round ends
  * @param keysOf names the items of a list
  */
-export async function compareFenced<T, Found extends T>(
+export async function compareAndList<T, Found extends T>(
   round: ItemRound<T>,
   compare: () => Promise<Found>,
   keysOf: (items: T) => readonly string[],
-): Promise<Found> {
-  const found = await round.read(compare());
+): Promise<Found | undefined> {
+  let found = await round.read(compare());
   const stored = round.store.get(round.list, round.link.name);
-  const kept = new Set(keysOf(found));
-  if (stored === undefined || keysOf(stored).every((key) => kept.has(key))) return found;
-  await round.fence();
-  return await round.read(compare());
+  const listed = new Set(stored === undefined ? [] : keysOf(stored));
+  if (!listed.isSubsetOf(new Set(keysOf(found)))) {
+    await round.fence();
+    found = await round.read(compare());
+  }
+  if (listed.symmetricDifference(new Set(keysOf(found))).size === 0) return found;
+  if (!(await round.mayChange())) return undefined;
+  await round.put(round.list, found);
+  return found;
+}
+
+/** In a failback, the items that followed the old source now follow the new one. Returns their list. @throws MoldauError */
+export async function reverseList<T>(
+  { link, store, oldStore }: Reversal,
+  list: ItemList<T>,
+  call: Call,
+): Promise<T | undefined> {
+  const listed = oldStore.get(list, link.name);
+  if (listed !== undefined) await store.put(list, link.name, listed, call);
+  return listed;
 }

@@ -6,7 +6,7 @@ import { copiesGroup } from '../../cluster/link-scope.ts';
 import { someNames } from '../../cluster/some-names.ts';
 import { type ConfiguredTopic, declaredQueues, sourceTopics, withConfigs } from '../../cluster/topics.ts';
 import { groupIdsOf, sourceQueues } from '../queues/queue-states.ts';
-import { compareFenced, type ItemList, type ItemRound, runItemRound } from '../rounds/item-round.ts';
+import { compareAndList, type ItemList, type ItemRound, reverseList, runItemRound } from '../rounds/item-round.ts';
 import { listedOnlyIn } from '../rounds/listed-items.ts';
 import { isOvertaken } from '../rounds/undisturbed-round.ts';
 import type { StateSync, SyncRound } from '../state-sync.ts';
@@ -51,9 +51,8 @@ export const GROUP_CONFIG_SYNC: StateSync = {
     );
   },
 
-  async reverse(_, { link, store, oldStore }, call) {
-    const owned = oldStore.get(OWNED, link.name);
-    if (link.copiesQueues && owned !== undefined) await store.put(OWNED, link.name, owned, call);
+  async reverse(_, reversal, call) {
+    if (reversal.link.copiesQueues) await reverseList(reversal, OWNED, call);
   },
 };
 
@@ -68,7 +67,6 @@ interface Omission {
 
 interface Comparison {
   readonly changes: Change[];
-  /** The old and the new values. They are recorded first, so a config stays the link's wherever a round ends. */
   readonly configs: MirroredGroupConfig[];
   readonly omissions: Omission[];
 }
@@ -79,16 +77,9 @@ async function copyConfigs(
   call: Call,
 ): Promise<Omission[]> {
   const read = () => compare(clusters, round, round.copies, call);
-  const { changes, configs, omissions } = await compareFenced(round, read, keysOf);
-  const set = changes.flatMap(({ value, ...it }) => (value === undefined ? [] : { ...it, value }));
-  const recorded = round.store.get(OWNED, round.link.name) ?? { configs: [] };
-  const isRecorded = keysOf({ configs }).join() === keysOf(recorded).join();
-  if ((isRecorded && changes.length === 0) || !(await round.mayChange())) return omissions;
-  if (!isRecorded) await round.put(OWNED, { configs });
-  if (changes.length === 0) return omissions;
-  const rejected = await apply(clusters.target, changes, await round.callToSet());
-  if (rejected.length < changes.length) round.recordAgain((stored) => ({ configs: [...stored.configs, ...set] }));
-  return [...omissions, ...rejected];
+  const { changes = [], omissions = [] } = (await compareAndList(round, read, keysOf)) ?? {};
+  if (changes.length === 0 || !(await round.mayChange())) return omissions;
+  return [...omissions, ...(await apply(clusters.target, changes, await round.callToSet()))];
 }
 
 /** @param topics name the declared queues, which have configs before they have a worker or a state */
@@ -184,5 +175,5 @@ async function configsOf(client: Client, groupId: string, call: Call): Promise<M
 }
 
 function keysOf({ configs }: MirroredGroupConfigs): string[] {
-  return configs.map(({ groupId, name, value }) => JSON.stringify([groupId, name, value])).sort();
+  return configs.map(({ groupId, name, value }) => JSON.stringify([groupId, name, value]));
 }

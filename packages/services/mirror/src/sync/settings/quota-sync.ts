@@ -4,7 +4,7 @@ import { alterQuotas, partsOf, quotaEntityOf, quotaEntityParts } from '@moldau/c
 import { type MirroredQuota, MirroredQuotas } from '@moldau/proto';
 import { type Call, type Clusters, failureOf, mapConcurrently } from '../../cluster/call.ts';
 import { checkSource } from '../../cluster/topics.ts';
-import { compareFenced, type ItemList, type ItemRound, runItemRound } from '../rounds/item-round.ts';
+import { compareAndList, type ItemList, type ItemRound, reverseList, runItemRound } from '../rounds/item-round.ts';
 import { listedOnlyIn } from '../rounds/listed-items.ts';
 import type { StateSync, SyncProblem, SyncRound } from '../state-sync.ts';
 import { planValues, type ValuePlan } from './value-plan.ts';
@@ -70,22 +70,16 @@ export const QUOTA_SYNC: StateSync = {
     );
   },
 
-  async reverse(_, { link, store, oldStore }, call) {
-    const owned = oldStore.get(OWNED, link.name);
-    if (link.copiesQuotas && owned !== undefined) await store.put(OWNED, link.name, owned, call);
+  async reverse(_, reversal, call) {
+    if (reversal.link.copiesQuotas) await reverseList(reversal, OWNED, call);
   },
 };
 
 async function copyQuotas(clusters: Clusters, round: ItemRound<MirroredQuotas>, call: Call): Promise<SyncProblem[]> {
-  const { link, store, mayChange } = round;
   const compare = () => compareQuotas(clusters, round, call);
-  const { set, removed, quotas } = await compareFenced(round, compare, (list) => list.quotas.map(quotaText));
-  const recorded = store.get(OWNED, link.name)?.quotas ?? [];
-  const isRecorded = quotas.map(quotaText).join() === recorded.map(quotaText).join();
-  if ((isRecorded && set.length + removed.length === 0) || !(await mayChange())) return [];
-  if (!isRecorded) await round.put(OWNED, { quotas });
+  const { set = [], removed = [] } = (await compareAndList(round, compare, (it) => it.quotas.map(quotaText))) ?? {};
   const changes = [...set.map((quota) => [quota, quota.value] as const), ...removed.map((it) => [it, null] as const)];
-  if (changes.length === 0) return [];
+  if (changes.length === 0 || !(await round.mayChange())) return [];
   const guarded = await round.callToSet();
   const problems = await mapConcurrently(changes, async ([quota, value]): Promise<SyncProblem[]> => {
     try {
@@ -98,8 +92,6 @@ async function copyQuotas(clusters: Clusters, round: ItemRound<MirroredQuotas>, 
       return [{ topic: '', message: `the quota ${quotaText(quota)} is not copied: ${why}`, severity: 'harmless' }];
     }
   });
-  if (problems.some((each) => each.length === 0))
-    round.recordAgain((stored) => ({ quotas: [...stored.quotas, ...set] }));
   return problems.flat();
 }
 
@@ -114,7 +106,6 @@ async function compareQuotas(
   // After the quotas: another copier records a value before it sets it.
   await store.refresh(call);
   const plan = planValues({ source, target, recorded: store.get(OWNED, link.name)?.quotas ?? [] }, keyOf);
-  // The old and the new value are recorded first, so the quota stays the link's wherever this round ends.
   return { ...plan, quotas: [...plan.owned, ...plan.set] };
 }
 
