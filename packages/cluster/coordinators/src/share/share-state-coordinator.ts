@@ -122,7 +122,7 @@ export class ShareStateCoordinator {
         const { key, records, rateWindow } = decodeKeptState(request);
         const shard = this.#shardOf(key);
         if (typeof shard === 'string') throw new RequestError(shard, `the coordinator of the queue answered ${shard}`);
-        const error = await shard.mirror(key, records, request.expectedStateEpoch);
+        const error = await shard.mirror(key, request.isDeleted ? 'deleted' : records, request.expectedStateEpoch);
         return { errorCode: outcomeNumber(error ?? (await this.#copyRate(shard, key, rateWindow))) };
       }),
     ];

@@ -153,11 +153,16 @@ export class ShareStateShard extends Shard<ShardRecord> {
     return (await this.#write(key, { kind: 'snapshot', value: { ...this.#created(key, -1, -1), ...records } })) ?? true;
   }
 
-  /** Stores the state of a mirror, unless somebody else has used it. Returns the outcome that `MirrorQueue` describes. */
-  async mirror(key: SharePartitionKey, records: StoredRecords, expectedEpoch: number): Promise<ErrorCode | undefined> {
+  /** Stores or deletes the state of a mirror, unless somebody else has used it. Returns the outcome that `MirrorQueue` describes. */
+  async mirror(
+    key: SharePartitionKey,
+    records: StoredRecords | 'deleted',
+    expectedEpoch: number,
+  ): Promise<ErrorCode | undefined> {
     const before = this.#states.get(coordinatorKey(key))?.state.value;
     if (before !== undefined && !before.isMirrored) return 'POLICY_VIOLATION';
     if ((before?.stateEpoch ?? -1) !== expectedEpoch) return 'INVALID_RECORD_STATE';
+    if (records === 'deleted') return await this.reset(key, records);
     if (before === undefined && !this.#context.hasRoom()) return 'COORDINATOR_NOT_AVAILABLE';
     return await this.claim(key, records, before?.leaderEpoch ?? -1);
   }

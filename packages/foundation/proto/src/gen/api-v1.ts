@@ -10281,21 +10281,25 @@ export interface MirrorQueueRequest {
   readonly state: Uint8Array;
   /** -1: no state is stored. */
   readonly expectedStateEpoch: number;
+  /** Deletes the stored state, which `state` repeats. */
+  readonly isDeleted: boolean;
   /** As in MirrorOffsetsRequest. */
   readonly guard?: MirrorGuard | undefined;
 }
 export const MirrorQueueRequest: MessageCodec<MirrorQueueRequest> = messageCodec<MirrorQueueRequest>({
-  empty: () => ({ topicId: '', state: NO_BYTES, expectedStateEpoch: 0, guard: undefined }),
+  empty: () => ({ topicId: '', state: NO_BYTES, expectedStateEpoch: 0, isDeleted: false, guard: undefined }),
   write(w, m) {
     if (m.topicId !== '') w.uint32(10).string(m.topicId);
     if (m.state.length > 0) w.uint32(18).bytes(m.state);
     if (m.expectedStateEpoch !== 0) w.uint32(24).int32(m.expectedStateEpoch);
+    if (m.isDeleted !== false) w.uint32(32).bool(m.isDeleted);
     if (m.guard !== undefined) writeNested(w, 122, MirrorGuard, m.guard);
   },
   read(r, end) {
     let topicId: string = '';
     let state: Uint8Array = NO_BYTES;
     let expectedStateEpoch: number = 0;
+    let isDeleted: boolean = false;
     let guard: MirrorGuard | undefined = undefined;
     while (r.pos < end) {
       const tag = r.uint32();
@@ -10309,6 +10313,9 @@ export const MirrorQueueRequest: MessageCodec<MirrorQueueRequest> = messageCodec
         case 24:
           expectedStateEpoch = r.int32();
           break;
+        case 32:
+          isDeleted = r.bool();
+          break;
         case 122:
           guard = readNested(r, MirrorGuard);
           break;
@@ -10316,7 +10323,7 @@ export const MirrorQueueRequest: MessageCodec<MirrorQueueRequest> = messageCodec
           r.skipType(tag & 7);
       }
     }
-    return { topicId, state, expectedStateEpoch, guard };
+    return { topicId, state, expectedStateEpoch, isDeleted, guard };
   },
 });
 

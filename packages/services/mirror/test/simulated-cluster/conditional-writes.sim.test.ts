@@ -2,7 +2,7 @@ import { MoldauError } from '@moldau/client';
 import { MirroredTeams, MirrorLink } from '@moldau/proto';
 import { expect, test, vi } from 'vitest';
 import { LinkStore } from '../../src/link/link-store.ts';
-import { KNOWN } from '../../src/sync/groups/group-sync.ts';
+import { KNOWN } from '../../src/sync/groups/known-groups.ts';
 import { USER_SYNC } from '../../src/sync/rights/user-sync.ts';
 import { compareAndList, runItemRound } from '../../src/sync/rounds/item-round.ts';
 import { runUndisturbed } from '../../src/sync/rounds/undisturbed-round.ts';

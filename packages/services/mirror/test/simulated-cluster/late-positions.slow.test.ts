@@ -88,7 +88,10 @@ test('the first state of a queue that the source has deleted does not arrive aft
     const state = KeptShareState.encode(KeptShareState.create({ groupId: 'q', startOffset: 2 }));
     const request = { topicId: (await topicsOf(east))[0]?.topicId ?? '', state, expectedStateEpoch: -1 };
     await east.channel('1', 19100).call(MirrorGroupsApiService.mirrorQueue, request, CALL);
+    let changes = 0;
     await stalledRound(world, QUEUE_SYNC, async () => {
+      // The first change lists the queue, and the second one writes its state.
+      if (++changes !== 2) return;
       await east.admin.deleteGroup('q');
       await world.failOver(false);
     });

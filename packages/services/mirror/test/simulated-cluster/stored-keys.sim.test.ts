@@ -4,7 +4,7 @@ import { expect, test, vi } from 'vitest';
 import { cleanSet, epochSet, gapSet, leaderSet, savedSet } from '../../src/history/history-entries.ts';
 import { decidedLink } from '../../src/link/adoption.ts';
 import { LinkStore } from '../../src/link/link-store.ts';
-import { KNOWN } from '../../src/sync/groups/group-sync.ts';
+import { KNOWN } from '../../src/sync/groups/known-groups.ts';
 import { deliveredGrants, withheldAmong } from '../../src/sync/rights/withheld-rights.ts';
 import { jumpOf } from '../../src/sync/schemas/schema-ids.ts';
 import { CALL, MirrorWorld } from './mirror-world.ts';

@@ -34,7 +34,7 @@ async function start(world: MirrorWorld) {
   await admin.createTopics([{ name: 't', assignments: [{ partition: 0, brokerIds: [3 - coordinatorId] }] }]);
   await admin.createAcls([DENIAL]);
   await world.east.send('t', values('a', 6));
-  await world.link({ topics: ['t'], copiesAcls: false, copiesQueues: false });
+  await world.link({ topics: ['t'], copiesAcls: false, copiesQueues: false, copiesQuotas: false });
   const copier = world.copier();
   await world.expectEqual('t');
   copier.kill();
@@ -52,6 +52,25 @@ function ignorePositions(source: Client): void {
       channel.call(method, method.path === SHARE_OFFSETS.path ? { ...request, positions: null } : request, limits);
     return { ...channel, call };
   };
+}
+
+function imitateKafka(world: MirrorWorld): Disposable {
+  const { describeConfigs } = Admin.prototype;
+  // A mirror tells Apache Kafka by the lack of this config.
+  const configs = vi.spyOn(Admin.prototype, 'describeConfigs').mockImplementation(async function (
+    this: Admin,
+    ...args
+  ) {
+    const described = await describeConfigs.apply(this, args);
+    return described.map((it) => ({ ...it, entries: it.entries.filter(({ name }) => name !== 'durability') }));
+  });
+  const connect = world.clusters.bind(world);
+  world.clusters = (...sites) => {
+    const clusters = connect(...sites);
+    ignorePositions(clusters.source);
+    return clusters;
+  };
+  return configs;
 }
 
 async function check(world: MirrorWorld): Promise<string> {
@@ -91,24 +110,25 @@ test.each([false, true])('unlisted groups: check and failover name the right tha
   MirrorWorld.run(WORLD, async (world) => {
     await start(world);
     if (has) await world.east.admin.deleteAcls([DENIAL]);
-    const { describeConfigs } = Admin.prototype;
-    // A mirror tells Apache Kafka by the lack of this config.
-    using _ = vi.spyOn(Admin.prototype, 'describeConfigs').mockImplementation(async function (this: Admin, ...args) {
-      const described = await describeConfigs.apply(this, args);
-      return described.map((it) => ({ ...it, entries: it.entries.filter(({ name }) => name !== 'durability') }));
-    });
-    const connect = world.clusters.bind(world);
-    world.clusters = (...sites) => {
-      const clusters = connect(...sites);
-      ignorePositions(clusters.source);
-      return clusters;
-    };
+    using _ = imitateKafka(world);
     expect((await check(world)).includes(RIGHT)).toBe(!has);
     await world.failOver(false);
     expect(world.notes.filter((note) => note.includes(RIGHT))).toHaveLength(has ? 0 : 1);
     expect((await world.west.admin.describeGroup('g')).partitions[0]?.committedOffset).toBe(4n);
   }),
 );
+
+test('unlisted groups: check and failover say that Kafka lists all groups only with a right on the cluster', () =>
+  MirrorWorld.run(WORLD, async (world) => {
+    const text = 'may have groups that the login cannot see';
+    await start(world);
+    using _ = imitateKafka(world);
+    expect(await check(world)).not.toContain(text);
+    await world.east.admin.createAcls([{ ...DENIAL, resourceType: 'cluster', resourceName: 'kafka-cluster' }]);
+    expect(await check(world)).toContain(text);
+    await world.failOver(false, { fences: false });
+    expect(world.notes.join()).toContain(text);
+  }));
 
 test.each(['Moldau', 'Kafka'])(
   'unlisted groups: a coordinator of %s that is elected during a list is asked again',

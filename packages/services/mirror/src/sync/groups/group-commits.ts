@@ -52,6 +52,14 @@ export async function offsetsOf(
   }
 }
 
+/** Whether the login may not describe the group or queue, which need not exist. */
+export function isHiddenGroup(client: Client, groupId: string, call: Call): Promise<boolean> {
+  return offsetsOf(client, groupId, call).then(
+    () => false,
+    (error: unknown) => hasCode(error, 'GROUP_AUTHORIZATION_FAILED') || Promise.reject(error),
+  );
+}
+
 /** Commits with the mirror's mark, where the coordinator allows it. Returns the outcomes in the order of the changes. */
 export async function commitMarked(
   target: Client,

@@ -7,16 +7,14 @@ import type { Offset } from '@moldau/base';
 import type { GroupListing } from '@moldau/client';
 import { partitionKey, unlessError } from '@moldau/client/parts';
 import { matchesPattern } from '@moldau/metadata';
-import { type MirrorDifference, MirroredGroups } from '@moldau/proto';
+import type { MirrorDifference } from '@moldau/proto';
 import { type Call, type Clusters, failureOf, mapConcurrently } from '../../cluster/call.ts';
 import { copiesGroup, unmoved } from '../../cluster/link-scope.ts';
 import { claimPositions } from '../../cluster/position-calls.ts';
 import { someNames } from '../../cluster/some-names.ts';
 import { listCopies, listSource, partitionsOf } from '../../cluster/topics.ts';
-import type { Entry } from '../../link/link-store.ts';
 import { markOffsets, removeGroupFence } from '../../old-formats/index.ts';
 import { positionGuard } from '../rounds/guarded-call.ts';
-import { runUndisturbed, type UndisturbedRound } from '../rounds/undisturbed-round.ts';
 import type { StateSync, SyncProblem, SyncRound } from '../state-sync.ts';
 import { AwaitedCommits } from './awaited-commits.ts';
 import { type CommitOutcome, commitMarked, type OffsetChange, offsetsOf, type StoredOffset } from './group-commits.ts';
@@ -24,9 +22,8 @@ import { awaitStillness, type SourceActivity, sourceActivity } from './group-fen
 import { type GroupProblem, isLastRound, type Problem, syncProblems } from './group-problem.ts';
 import { awaitsCopy, claimedTopics, copiedEnds, type GroupTopic, groupTopics } from './group-topics.ts';
 import { holdBeforeLosses } from './held-offsets.ts';
+import { changeKnown, inheritKnown, KNOWN } from './known-groups.ts';
 
-/** The mark alone allows no deletion: a failback also marks the offsets of groups that the new source never had. */
-export const KNOWN: Entry<MirroredGroups> = { kind: 'groups', codec: MirroredGroups };
 /** Time for which one round waits for the transactions of a group. */
 const STABLE_MS_MAX = 3_000;
 const FOREIGN_REMEDY =
@@ -92,8 +89,7 @@ export const GROUP_SYNC: StateSync = {
   },
 
   async reverse(clusters, { link, points, store, oldStore }, call) {
-    const known = oldStore.get(KNOWN, link.name);
-    if (known !== undefined) await store.put(KNOWN, link.name, known, call);
+    await inheritKnown(KNOWN, { link, store, oldStore }, call);
     await claimPositions(clusters.target, { topics: claimedTopics(points), ofQueues: false, isUpgrade: false }, call);
     await removeGroupFence(clusters.target, link, call);
   },
@@ -171,7 +167,7 @@ async function syncGroups(clusters: Clusters, round: SyncRound, call: Call): Pro
   const copied = await eachGroup(work, [...new Set([...groups.map(({ groupId }) => groupId), ...selected])], read);
   const readers = [...copied].flatMap(([id, offsets]) => (offsets.length > 0 || selected.has(id) ? id : []));
   if (readers.length > 0) {
-    await changeKnown(work, { added: readers.filter((groupId) => !selected.has(groupId)) });
+    await changeKnown(KNOWN, work, { added: readers.filter((groupId) => !selected.has(groupId)) });
     const gone = { groupIds: new Set<string>(), version: round.store.version(KNOWN, link.name) };
     const begun: string[] = [];
     const existing = await eachGroup(work, readers, (groupId) => offsetsOf(target, groupId, call));
@@ -205,7 +201,7 @@ async function syncGroups(clusters: Clusters, round: SyncRound, call: Call): Pro
       }
     });
     // Before a first commit has arrived, another round may have found the group gone from both clusters.
-    await changeKnown(work, { added: begun, gone });
+    await changeKnown(KNOWN, work, { added: begun, gone });
   }
   if (activity !== undefined) await checkFinal(work, { activity, groups, copied });
   return [...general, ...syncProblems('group', work.problems, round)];
@@ -256,23 +252,6 @@ async function deletionsOf(
   // Offsets also go with their topic. Its copy stays, and keeps them.
   const left = new Set((await listSource(clusters.source, round.link, call)).topics.map(({ topicId }) => topicId));
   return deletions.filter(({ topic }) => left.has(topics.get(topic)?.sourceTopicId ?? ''));
-}
-
-interface KnownChange {
-  readonly added: readonly string[];
-  /** They are dropped only if the entry still has the version from before the target was read. */
-  readonly gone?: { readonly groupIds: ReadonlySet<string>; readonly version: number };
-}
-
-async function changeKnown({ clusters, round, call }: Work, { added, gone }: KnownChange): Promise<void> {
-  if (added.length + (gone?.groupIds.size ?? 0) === 0) return;
-  const change = async ({ link, store, mayChange, put }: UndisturbedRound): Promise<void> => {
-    if (!(await mayChange())) return;
-    const all = new Set([...(store.get(KNOWN, link.name)?.groupIds ?? []), ...added]);
-    if (gone?.version === store.version(KNOWN, link.name)) for (const groupId of gone.groupIds) all.delete(groupId);
-    await put(KNOWN, { groupIds: [...all] });
-  };
-  await runUndisturbed(round, { target: clusters.target, entries: [KNOWN] }, change, call);
 }
 
 function problemOf(

@@ -1,4 +1,4 @@
-/** Reads the states of queues in both clusters. All calls throw MoldauError. */
+/** Reads the states of queues in both clusters, and writes them in the target. All calls throw MoldauError. */
 
 import type { Offset } from '@moldau/base';
 import {
@@ -8,14 +8,21 @@ import {
   partsOf,
   SHARE_OFFSETS,
   throwGroupError,
+  unlessError,
 } from '@moldau/client/parts';
-import { type DescribePositionsResponse, KeptShareState } from '@moldau/proto';
+import {
+  type DescribePositionsResponse,
+  KeptShareState,
+  MirrorGroupsApiService,
+  type MirrorQueueRequest,
+} from '@moldau/proto';
 import { type Call, type Clusters, failureOf, mapConcurrently } from '../../cluster/call.ts';
 import { endOffsets } from '../../cluster/end-offsets.ts';
 import { sourcePositions, targetPositions } from '../../cluster/position-calls.ts';
 import { tooOldError } from '../../cluster/too-old.ts';
 import type { Topic } from '../../cluster/topics.ts';
 import { isOfMoldau, withConfigs } from '../../cluster/topics.ts';
+import { isHiddenGroup } from '../groups/group-commits.ts';
 import type { GroupProblem } from '../groups/group-problem.ts';
 
 /** The state of a queue in one partition. Its start offset is -1 if none is stored yet. */
@@ -41,6 +48,10 @@ export function queueKey(queue: Queue): string {
   return `${partitionKey(queue)} ${queue.groupId}`;
 }
 
+export function positionOf({ batches, startOffset }: Queue): Offset {
+  return batches.at(-1)?.endOffset ?? startOffset;
+}
+
 export function groupIdsOf(queues: readonly Queue[]): string[] {
   return [...new Set(queues.map(({ groupId }) => groupId))].sort();
 }
@@ -49,14 +60,43 @@ export async function targetQueues(clusters: Clusters, topics: readonly Topic[],
   return decoded(await targetPositions(clusters, questionFor(topics), call), topics);
 }
 
-/** @param topics with their ids in the source */
-export async function sourceQueues(clusters: Clusters, topics: readonly Topic[], call: Call): Promise<SourceQueues> {
+export async function writeQueue(
+  { target }: Clusters,
+  queue: Queue,
+  fields: Omit<MirrorQueueRequest, 'state'>,
+  call: Call,
+): Promise<void> {
+  const request = { ...fields, state: KeptShareState.encode(queue) };
+  const { errorCode } = await partsOf(target).calls.any(
+    (channel, limits) => channel.call(MirrorGroupsApiService.mirrorQueue, request, limits),
+    call,
+  );
+  throwGroupError(errorCode, queue.groupId);
+}
+
+/**
+ * @param topics with their ids in the source
+ * @param expected a list silently lacks hidden queues. One of these has a problem instead
+ */
+export async function sourceQueues(
+  clusters: Clusters,
+  topics: readonly Topic[],
+  call: Call,
+  expected: readonly string[] = [],
+): Promise<SourceQueues> {
   const { source } = clusters;
   const answers = await sourcePositions(clusters, questionFor(topics), call);
   if (typeof answers !== 'string') {
     // No worker has got a job, or been told that its queue has started, while there is no start offset.
     const queues = decoded(answers, topics).filter(({ startOffset }) => startOffset >= 0);
-    return { offers: 'states', queues, withMembers: [], problems: [] };
+    const absent = new Set(expected).difference(new Set(groupIdsOf(queues)));
+    const text = 'its state is not copied: the login may not describe it in the source';
+    const hidden = await mapConcurrently(
+      [...absent],
+      async (groupId): Promise<GroupProblem[]> =>
+        (await isHiddenGroup(source, groupId, call)) ? [{ groupId, text, severity: 'pending' }] : [],
+    );
+    return { offers: 'states', queues, withMembers: [], problems: hidden.flat() };
   }
   // A Moldau that does not tell the states also hides the queues of its gRPC workers, whose jobs would be lost unnoticed.
   if ((await withConfigs(source, topics.slice(0, 1), call)).some(isOfMoldau)) throw tooOldError('the source');
@@ -65,9 +105,11 @@ export async function sourceQueues(clusters: Clusters, topics: readonly Topic[],
   const names = new Set(topics.map(({ name }) => name));
   const ends = groups.length === 0 ? new Map() : (await endOffsets(source, topics, call, 'stable')).ends;
   const problems: GroupProblem[] = [];
-  const found = await mapConcurrently(groups, async ({ groupId }) => {
+  const groupIds = new Set([...groups.map(({ groupId }) => groupId), ...expected]);
+  const found = await mapConcurrently([...groupIds], async (groupId) => {
     try {
-      return await startOffsets(new Coordinator(partsOf(source), groupId), names, ends, call);
+      const reading = startOffsets(new Coordinator(partsOf(source), groupId), names, ends, call);
+      return (await unlessError('GROUP_ID_NOT_FOUND', reading)) ?? [];
     } catch (error) {
       const text = `its start offsets cannot be read: ${failureOf(error, call.signal).message}`;
       problems.push({ groupId, text, severity: 'pending' });

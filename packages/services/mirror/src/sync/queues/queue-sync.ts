@@ -1,8 +1,8 @@
 /** Copies the states of queues. As for offsets, a round reads the target first, and writes only where that has not changed. */
 import { bytesEqual, type Offset } from '@moldau/base';
-import { partitionKey, partsOf, throwGroupError } from '@moldau/client/parts';
+import { partitionKey } from '@moldau/client/parts';
 import { matchesPattern, shareStateWithin } from '@moldau/metadata';
-import { KeptShareState, MirrorGroupsApiService } from '@moldau/proto';
+import { KeptShareState } from '@moldau/proto';
 import { type Call, type Clusters, failureOf, mapConcurrently } from '../../cluster/call.ts';
 import { copiesGroup, copiesQueue } from '../../cluster/link-scope.ts';
 import { claimPositions } from '../../cluster/position-calls.ts';
@@ -13,18 +13,22 @@ import type { Losses } from '../../history/losses.ts';
 import { awaitStillness, type SourceActivity, sourceActivity } from '../groups/group-fence.ts';
 import { type GroupProblem, isLastRound, type Problem, syncProblems } from '../groups/group-problem.ts';
 import { awaitsCopy, claimedTopics, copiedEnds, type GroupTopic, groupTopics } from '../groups/group-topics.ts';
+import { changeKnown, inheritKnown, KNOWN_QUEUES } from '../groups/known-groups.ts';
 import { heldBack, lossesBelow, UNCONFIRMED } from '../groups/lost-positions.ts';
 import { positionGuard } from '../rounds/guarded-call.ts';
 import type { StateSync, SyncProblem, SyncRound } from '../state-sync.ts';
-import { type CopiedDeclarations, compareDeclarations, syncDeclarations } from './declaration-sync.ts';
+import { compareDeclarations, syncDeclarations } from './declaration-sync.ts';
+import { deleteQueues } from './deleted-queues.ts';
 import {
   groupIdsOf,
+  positionOf,
   type Queue,
   queueKey,
   type SourceQueues,
   type StoredQueue,
   sourceQueues,
   targetQueues,
+  writeQueue,
 } from './queue-states.ts';
 import { type CheckedQueue, withoutReplacedJobs } from './replaced-jobs.ts';
 
@@ -73,7 +77,8 @@ export const QUEUE_SYNC: StateSync = {
     ];
   },
 
-  async reverse({ target }, { points }, call) {
+  async reverse({ target }, { points, ...reversal }, call) {
+    await inheritKnown(KNOWN_QUEUES, reversal, call);
     await claimPositions(target, { topics: claimedTopics(points), ofQueues: true, isUpgrade: false }, call);
   },
 };
@@ -82,18 +87,26 @@ async function syncQueues(clusters: Clusters, round: SyncRound, call: Call): Pro
   const { link, handover } = round;
   const isCopying = link.copiesQueues && link.groups.length > 0;
   if (!isCopying && handover === undefined) return [];
-  const { topics } = await groupTopics(clusters, round, call);
+  const { topics, leftOut } = await groupTopics(clusters, round, call);
   if (topics.size === 0) return [];
   const originals = [...topics.values()].map((topic) => ({ ...topic, topicId: topic.sourceTopicId }));
   const isFinal = isCopying && handover?.isFinal === true;
   const activity = isFinal ? await sourceActivity(clusters, { kind: 'queues', topics }, call) : undefined;
+  const known = new Set(round.store.get(KNOWN_QUEUES, link.name)?.groupIds);
+  const version = round.store.version(KNOWN_QUEUES, link.name);
   const existing = byKey(isCopying ? await targetQueues(clusters, [...topics.values()], call) : []);
-  const found = await sourceQueues(clusters, originals, call);
+  const mirrored = [...existing.values()].filter(
+    (it) => it.isMirrored && it.startOffset >= 0 && copiesQueue(link, it.groupId),
+  );
+  const found = await sourceQueues(clusters, originals, call, groupIdsOf(mirrored));
   const declaring = isCopying && found.offers === 'states' ? [...topics.values()] : [];
   const declarations = await syncDeclarations(clusters, round, declaring, call);
   const wanted = found.queues.filter(({ groupId }) => copiesQueue(link, groupId));
-  wanted.push(...startStates(declarations, { source: byKey(wanted), target: existing }));
   const problems = found.problems.filter(({ groupId }) => copiesGroup(link, groupId));
+  const work = { clusters, round, call };
+  await changeKnown(KNOWN_QUEUES, work, { added: groupIdsOf(wanted).filter((groupId) => !known.has(groupId)) });
+  problems.push(...(await deleteQueues(clusters, round, { mirrored, found, known, declarations, topics }, call)));
+  const begun: Queue[] = [];
   if (wanted.length > 0) {
     const ends = await copiedEnds(clusters, topics, call);
     // Asked after the ends, so that the answer knows of every election whose records the copy has below them.
@@ -103,6 +116,7 @@ async function syncQueues(clusters: Clusters, round: SyncRound, call: Call): Pro
       return end !== undefined && !isSame(existing.get(queueKey(queue)), stateWithin(queue, end));
     });
     if (changed.length > 0) await round.awaitPoint?.();
+    for (const queue of changed) if (!existing.has(queueKey(queue))) begun.push(queue);
     const losses = await lossesBelow(clusters, round, { changed, topics, ends }, call);
     if (!(await round.mayChange())) return [];
     await mapConcurrently(checked, async (queue) => {
@@ -116,6 +130,10 @@ async function syncQueues(clusters: Clusters, round: SyncRound, call: Call): Pro
       if (problem !== undefined) problems.push({ ...problem, groupId, at });
     });
   }
+  // A topic that is left out may have further states. Before a first one has arrived, another round may have dropped the name.
+  const living = new Set(isCopying && leftOut.length === 0 ? groupIdsOf([...wanted, ...mirrored]) : known);
+  const gone = { groupIds: new Set([...known].filter((id) => copiesQueue(link, id) && !living.has(id))), version };
+  await changeKnown(KNOWN_QUEUES, work, { added: groupIdsOf(begun), gone });
   if (activity !== undefined)
     problems.push(...(await checkFinal(clusters, round, { activity, found, originals }, call)));
   return [
@@ -124,29 +142,6 @@ async function syncQueues(clusters: Clusters, round: SyncRound, call: Call): Pro
     ...(activity?.problems ?? []),
     ...syncProblems('queue', problems, round),
   ];
-}
-
-/**
- * Returns states that stand for the starts of queues which have no state in the source. The target needs one if it still has
- * that of a deleted queue, whose jobs would run.
- */
-function startStates(
-  { declared }: CopiedDeclarations,
-  { source, target }: { source: ReadonlyMap<string, Queue>; target: ReadonlyMap<string, StoredQueue> },
-): Queue[] {
-  return declared.flatMap(({ topic, record: { name: groupId, starts } }) =>
-    starts.flatMap(({ offset: startOffset }, partition) => {
-      const start = { ...KeptShareState.create({ groupId, partition, startOffset }), topic };
-      const stored = target.get(queueKey(start));
-      if (startOffset === 0 || source.has(queueKey(start))) return [];
-      const isNeeded = stored?.isMirrored === true && positionOf(stored) <= startOffset;
-      return isNeeded ? start : [];
-    }),
-  );
-}
-
-function positionOf({ batches, startOffset }: Queue): Offset {
-  return batches.at(-1)?.endOffset ?? startOffset;
 }
 
 function stateWithin(queue: Queue, end: Offset): Queue {
@@ -196,15 +191,10 @@ async function copyQueue(
   // The target also shows a state that is not replicated yet. So the last round writes it again, and waits for that.
   if (!isLast && isCopied && hasPermitsOf(before, wanted)) return held;
   if (!isCopied && (queue.sharedEnd === undefined || losses.unanswered.has(partitionKey(queue)))) return UNCONFIRMED;
-  const state = KeptShareState.encode(wanted);
   const guard = positionGuard(round.link, call);
-  const request = { topicId: topic.topicId, state, expectedStateEpoch: before?.stateEpoch ?? -1, guard };
+  const fields = { topicId: topic.topicId, expectedStateEpoch: before?.stateEpoch ?? -1, guard, isDeleted: false };
   try {
-    const { errorCode } = await partsOf(clusters.target).calls.any(
-      (channel, limits) => channel.call(MirrorGroupsApiService.mirrorQueue, request, limits),
-      call,
-    );
-    throwGroupError(errorCode, queue.groupId);
+    await writeQueue(clusters, wanted, fields, call);
     return held;
   } catch (error) {
     const { code, message } = failureOf(error, call.signal);
