@@ -61,13 +61,15 @@ test(
     expect(await standby.add('a')).toBe(1);
     await expect(standby.add('b')).rejects.toMatchObject(CLOSED);
     expect(await west.run(['mirror', 'failover', 'dr', '-y', '--force', '--no-fence'])).toMatchObject(DONE);
-    expect([await standby.add('b'), await old.add('stray')]).toEqual([1_000_001, 2]);
+    const next = await standby.add('b');
+    expect(next).toBeGreaterThan(500_000);
+    expect(await old.add('stray')).toBe(2);
 
     expect(await east.run(['mirror', 'failback', 'dr', '-y', ...from(west)])).toMatchObject(DONE);
     await copyInto(east, 'dr');
-    await old.has('a=1 b=1000001');
+    await old.has(`a=1 b=${next}`);
     expect(await east.run(['mirror', 'failover', 'dr', '-y'])).toMatchObject(DONE);
-    expect(await old.add('c')).toBe(1_000_002);
+    expect(await old.add('c')).toBe(next + 1);
     await expect(standby.add('d')).rejects.toMatchObject(CLOSED);
   },
 );
@@ -100,12 +102,13 @@ test('mirror schemas: an import refuses a failover over a colliding id, and a fa
   for (const permanent of [false, true]) await standby.api.deleteSubject('own', { permanent });
   await old.add('c');
   expect(await west.run(['mirror', 'failover', 'move', '-y'])).toMatchObject(DONE);
-  expect(await standby.add('d')).toBe(1_000_001);
+  const next = await standby.add('d');
+  expect(next).toBeGreaterThan(500_000);
   expect(await east.run(['mirror', 'failback', 'move', '-y', ...from(west)])).toMatchObject(DONE);
   await copyInto(east, 'move');
-  await old.has('a=1 b=2 c=3 d=1000001');
+  await old.has(`a=1 b=2 c=3 d=${next}`);
   expect(await east.run(['mirror', 'failover', 'move', '-y', '--force'])).toMatchObject(DONE);
-  expect(await old.add('e')).toBe(2_000_001);
+  expect(await old.add('e')).toBeGreaterThan(next + 499_999);
 });
 
 test('mirror schemas: a login goes only to a registry that this machine names', async () => {

@@ -42,6 +42,10 @@ async function versionsIn(registry: RegistryClient): Promise<object[]> {
   return (await registry.schemas({ subjectPrefix: ':*:', deleted: true })).map((each) => ({ ...each, ts: 0 }));
 }
 
+function reservation(id: number) {
+  return { ...record('Reserved'), subject: 'reserved', id, version: id };
+}
+
 async function round(schemas: SchemaImport): Promise<string[]> {
   return (await schemas.copy(async () => true, {})).map(({ severity, message }) => `${severity} ${message}`);
 }
@@ -81,10 +85,21 @@ test('schema import: follows versions, references, contexts, deletes and configs
   await source.deleteSubject('json');
   await expectCopied();
   expect(await target.config({ subject: 'json' })).toEqual({ compatibilityLevel: 'FULL' });
-  expect(await endImport(target, async (highestId) => highestId + 100, {})).toBe(true);
+  await endImport(target, async (highestId) => reservation(highestId + 100), {});
   expect(await target.reserveIds(50)).toBe(103);
   await expect(target.reserveIds(2 ** 31)).rejects.toThrow('highestId');
   for (const subject of ['new', ':.later:new']) expect(await target.register(subject, record('New'))).toBe(104);
+});
+
+test("schema import: a registry without reserved ids, such as Confluent's, skips them by a deleted version", async () => {
+  const [source, target] = await Promise.all([start('with-route'), start('without-route')]);
+  const subjects = ['a', ':.shop:a'];
+  for (const subject of subjects) await source.register(subject, record('A'));
+  await round(new SchemaImport({ source, target }));
+  vi.spyOn(target, 'reserveIds').mockImplementation(() => target.schemaById(999).then(() => 0));
+  for (const _ of [1, 2]) await endImport(target, async () => reservation(100), {});
+  expect(await target.subjects({ subjectPrefix: ':*:' })).toEqual(subjects.toSorted());
+  for (const subject of subjects) expect(await target.register(`${subject}b`, record('B'))).toBe(101);
 });
 
 test('schema import: a subject that becomes hidden between two lists is not deleted', async () => {

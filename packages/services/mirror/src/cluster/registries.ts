@@ -14,6 +14,14 @@ interface SchemaFinding {
   readonly severity: 'harmless' | 'pending' | 'loss';
 }
 
+/** A version of a schema that no record names. It has the last id that is skipped. */
+export interface ReservingVersion {
+  readonly subject: string;
+  readonly version: number;
+  readonly id: number;
+  readonly schema: string;
+}
+
 /** The schema registries that a link names. The caller has the HTTP clients and their logins. All throw MoldauError. */
 export interface Registries {
   /** Lists what an import would leave different. It changes nothing. */
@@ -21,8 +29,12 @@ export interface Registries {
   /** Keeps the target's registry from giving out ids, and imports what it lacks. */
   copy(link: MirrorLink, mayChange: () => Promise<boolean>, call: RegistryCall): Promise<SchemaFinding[]>;
   /**
-   * Lets the target's registry accept new schemas. It does not need the source. Returns whether their ids follow the result of
-   * `jump`, which gets the highest id of that registry.
+   * Lets the target's registry accept new schemas. It does not need the source. Their ids follow the result of `jump`, which
+   * gets the highest id of that registry.
    */
-  endImport(link: MirrorLink, jump: (highestId: number) => Promise<number>, call: RegistryCall): Promise<boolean>;
+  endImport(
+    link: MirrorLink,
+    jump: (highestId: number) => Promise<ReservingVersion>,
+    call: RegistryCall,
+  ): Promise<void>;
 }

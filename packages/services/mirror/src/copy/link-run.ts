@@ -23,6 +23,7 @@ import type { LinkStore } from '../link/link-store.ts';
 import { PointKeeper } from '../point/point-keeper.ts';
 import { AwaitedCommits } from '../sync/groups/awaited-commits.ts';
 import { guardedCall } from '../sync/rounds/guarded-call.ts';
+import { importPresent } from '../sync/schemas/schema-sync.ts';
 import type { StateSync } from '../sync/state-sync.ts';
 import { STATE_SYNCS } from '../sync/state-syncs.ts';
 import type { TopicPlan } from '../sync/topics/topic-plan.ts';
@@ -98,7 +99,9 @@ export class LinkRun {
     };
     const followed = (): ConfiguredTopic[] =>
       [...this.#copies.values()].flatMap((copy) => (this.#isHalted(copy) ? [] : copy.topic));
-    this.#point = new PointKeeper(clusters, link, { followed, isLeftOut }, this.#call);
+    const importSchemas = (): Promise<void> =>
+      importPresent(clusters, { link, mayChange: this.#mayChange }, this.#call);
+    this.#point = new PointKeeper(clusters, link, { followed, isLeftOut, importSchemas }, this.#call);
     this.#point.pointMs = state.store.progress(link.name)?.pointMs ?? 0;
     this.#context = {
       ...clusters,

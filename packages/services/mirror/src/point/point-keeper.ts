@@ -22,6 +22,8 @@ const WAITING_CUTS_MAX = 32;
 /** What the keeper needs to know of the copier's topics. */
 export interface KeptTopics extends Pick<Copies, 'isLeftOut'> {
   readonly followed: () => readonly ConfiguredTopic[];
+  /** Resolves when the schemas that the source has now are imported. A registry's topic is part of the cut instead. */
+  readonly importSchemas: () => Promise<void>;
 }
 
 interface KnownPoint {
@@ -133,6 +135,7 @@ export class PointKeeper {
     const content = NextPoint.encode(NextPoint.create(fields));
     if (!bytesEqual(content, point.content)) {
       await this.#checkCompaction(cut, copies);
+      await this.#topics.importSchemas();
       const next = { ...fields, number: point.number + 1, timeMs: cut.timeMs };
       let isStored = false;
       try {

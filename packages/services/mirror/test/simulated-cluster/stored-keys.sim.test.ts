@@ -50,7 +50,7 @@ test('mirror store: the records of level 18 are found under their stored keys', 
     expect(store.members(gapSet(name, at))).toEqual([{ partition: 1, offset: 2 }]);
     expect(store.get(decidedLink(MirrorTarget.create({ term: 9 })), name)?.wholeTopics).toEqual(['t']);
     expect(store.get(KNOWN, name)).toEqual({ groupIds: ['g', 'h'] });
-    expect(await jumpOf({ store, name }, { registry: '_schemas', known: 5 }, CALL)).toBe(1_000_000);
+    expect(await jumpOf({ target: client, store, name }, { registry: '_schemas', known: 5 }, CALL)).toBe(1_000_000);
 
     const round = { link: MirrorLink.create({ name }), store, copies: [], mayChange: () => Promise.resolve(false) };
     expect([...deliveredGrants(round)]).toEqual(['a']);

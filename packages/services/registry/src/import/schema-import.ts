@@ -2,6 +2,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { counted, quoted } from '@moldau/base';
 import {
   type RegistryCallOptions as Call,
+  qualified,
   type RegistryClient,
   RegistryError,
   type SchemaVersion,
@@ -166,20 +167,43 @@ export class SchemaImport {
   }
 }
 
+/** A version that no record names. It has the last id that is skipped. */
+type Reservation = Pick<SchemaVersion, 'subject' | 'version' | 'id' | 'schema'>;
+
 /**
  * Lets the target of an import accept new schemas. Their ids follow the result of `jump`, which gets the highest id in use.
- * Returns false for an older registry, which continues after that id. @throws RegistryError
+ *
+ * @throws RegistryError
  */
 export async function endImport(
   target: RegistryClient,
-  jump: (highestId: number) => Promise<number>,
+  jump: (highestId: number) => Promise<Reservation>,
   call: Call,
-): Promise<boolean> {
-  const contexts = [...(await readListing(target, undefined, call)).values()];
-  const highestId = await jump(contexts.reduce((max, each) => Math.max(max, each.highestId ?? 0), 0));
-  const reserved = await unlessNotFound(target.reserveIds(highestId, call));
+): Promise<void> {
+  const listing = await readListing(target, undefined, call);
+  const highestIds = [...listing.values()].map(({ highestId = 0 }) => highestId);
+  const reservation = await jump(
+    [...highestIds, ...versionsIn(listing).map(({ id }) => id)].reduce((max, id) => Math.max(max, id), 0),
+  );
+  if ((await unlessNotFound(target.reserveIds(reservation.id, call))) === undefined)
+    await importReservation(target, listing, reservation, call);
   if ((await globalMode(target, call)) === 'IMPORT') await target.deleteMode({ ...call, subject: GLOBAL_SCOPE });
-  return reserved !== undefined;
+}
+
+/** Only Moldau's registry reserves ids. Any other continues after the highest id that a context has had. */
+async function importReservation(
+  target: RegistryClient,
+  listing: Listing,
+  { subject: name, version, id, schema }: Reservation,
+  call: Call,
+): Promise<void> {
+  for (const [context, { all }] of listing) {
+    if (all.some((each) => each.id === id && each.deleted)) continue;
+    const subject = qualified(name, context);
+    await target.setMode('IMPORT', { ...call, subject: GLOBAL_SCOPE, force: true });
+    await target.register(subject, { schema }, { ...call, id, version });
+    await unlessNotFound(target.deleteVersion(subject, version, call));
+  }
 }
 
 function globalMode(registry: RegistryClient, call: Call): Promise<string> {

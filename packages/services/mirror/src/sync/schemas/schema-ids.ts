@@ -8,9 +8,10 @@ import { utf8DecodeLossy, utf8Encode } from '@moldau/base';
 import type { Client, Message } from '@moldau/client';
 import { partsOf } from '@moldau/client/parts';
 import { ReservedSchemaIds } from '@moldau/proto';
-import { assignBatch, BatchBuilder } from '@moldau/records';
+import { assignBatch, BatchBuilder, xxhash32 } from '@moldau/records';
 import { type Call, failureOf, SOURCE_MS, withDeadline } from '../../cluster/call.ts';
 import { appendMirrored, describeMirrored } from '../../cluster/mirror-calls.ts';
+import type { ReservingVersion } from '../../cluster/registries.ts';
 import { type ConfiguredTopic, configOf, withConfigs } from '../../cluster/topics.ts';
 import type { StoredLink } from '../../history/history-entries.ts';
 import type { Entry, LinkStore } from '../../link/link-store.ts';
@@ -20,8 +21,10 @@ export const SCHEMAS_TOPIC = '_schemas';
 /** Names the registry of an import, whose topic the link does not know. */
 export const IMPORTED = '';
 
-/** Ids continue after a multiple of this, and skip at least half as many. There is room for 2,000 jumps. */
-const JUMP_IDS = 1_000_000;
+/** A jump skips at least this many ids. There is room for over 1,400 jumps. */
+const SKIPPED_IDS_MIN = 500_000;
+/** The cluster's id chooses up to this many more. Two targets of one source know nothing of each other. */
+const SPREAD_IDS = 1_000_000;
 /** A registry that has reserved this id refuses new schemas. */
 const ID_MAX = 2 ** 31 - 1;
 /** See record-format.ts of the registry. */
@@ -29,9 +32,21 @@ const RESERVATION_KEY = '{"keytype":"NOOP","subject":":.__GLOBAL:__highest_id","
 const REGISTRY_KEY = /"keytype"\s*:\s*"(SCHEMA|CONFIG|MODE|NOOP|CONTEXT|ASSOC|(DELETE|CLEAR)_SUBJECT)"/;
 /** Within the text of a schema, quotes are escaped. */
 const ID_FIELD = /"(?:id|highestId)"\s*:\s*(\d+)/;
+/** Finds the prefix of a subject in a context. */
+const CONTEXT_FIELD = /"subject"\s*:\s*"(:\.[^:"\\]+:)/;
 
-interface Failover extends StoredLink {
+/** What a registry's topic has. */
+interface Content {
+  readonly highestId: number;
+  /** The prefixes of the contexts with schemas. That of the default context is empty. */
+  readonly contexts: ReadonlySet<string>;
+}
+
+interface TargetLink extends StoredLink {
   readonly target: Client;
+}
+
+interface Failover extends TargetLink {
   readonly source: Client | undefined;
   readonly isForced: boolean;
   readonly note: (text: string) => void;
@@ -51,7 +66,7 @@ export async function reserveSchemaIds(link: Failover, copy: ConfiguredTopic, ca
   const { target } = link;
   const isDeclared = isSchemaTopic(copy);
   const at = { topic: copy.name, topicId: copy.topicId, partition: 0 };
-  const known = await highestIdIn(target, { topic: copy.name, isDeclared }, call).catch((error: unknown) => {
+  const content = await contentOf(target, { topic: copy.name, isDeclared }, call).catch((error: unknown) => {
     // A forced failover must not depend on old records, which may be in a bucket that is gone.
     const { message } = failureOf(error, call.signal);
     link.note(
@@ -59,18 +74,38 @@ export async function reserveSchemaIds(link: Failover, copy: ConfiguredTopic, ca
     );
     return undefined;
   });
-  if (known === undefined) return;
+  if (content === undefined) return;
+  const known = content.highestId;
   const highestId = await jumpOf(link, { registry: copy.name, known }, call);
   if (highestId <= known) return;
   const { endOffset, logStartOffset } = await describeMirrored(target, at, call);
   const { clock, checksum } = partsOf(target).ports;
   const builder = new BatchBuilder({});
-  const value = utf8Encode(JSON.stringify({ highestId }));
-  builder.append({ key: utf8Encode(RESERVATION_KEY), value, headers: [] }, clock.wallMs());
+  for (const [key, value] of reservationRecords(highestId, content.contexts))
+    builder.append({ key: utf8Encode(key), value: utf8Encode(JSON.stringify(value)), headers: [] }, clock.wallMs());
   const records = builder.finish(checksum);
   assignBatch(records, 0, { baseOffset: endOffset, leaderEpoch: -1 });
   const append = { records, expectedEnd: endOffset, logStartOffset: Math.max(logStartOffset, 0), isStopped: true };
   await appendMirrored(target, at, append, call);
+}
+
+export function reservingVersion(id: number): ReservingVersion {
+  const schema = JSON.stringify({ type: 'record', name: `Reserved${id}`, fields: [] });
+  return { subject: '__reserved_ids', version: id, id, schema };
+}
+
+/**
+ * Only Moldau's registry reads the first record, which also holds for later contexts. Confluent's continues after the highest
+ * id of a context, also if that version is deleted.
+ */
+function reservationRecords(highestId: number, contexts: ReadonlySet<string>): [key: string, value: object][] {
+  const reserving = reservingVersion(highestId);
+  const versions = [...contexts].map((prefix): [string, object] => {
+    const subject = prefix + reserving.subject;
+    const key = JSON.stringify({ keytype: 'SCHEMA', subject, version: reserving.version, magic: 1 });
+    return [key, { ...reserving, subject, deleted: true }];
+  });
+  return [[RESERVATION_KEY, { highestId }], ...versions];
 }
 
 /** Warns after a whole failover if there was no copy that could take the jump. */
@@ -87,14 +122,16 @@ export function noteUncopiedSchemas(
 
 /** Returns the id after which a registry continues, given the highest that it knows. A repeated failover gets the same. */
 export async function jumpOf(
-  { store, name }: StoredLink,
+  { target, store, name }: TargetLink,
   { registry, known }: { readonly registry: string; readonly known: number },
   call: Call,
 ): Promise<number> {
   await store.refresh(call);
   const last = store.get(entryOf(registry), name);
   if (last?.isOwn) return last.highestId;
-  const highestId = Math.min((Math.round(Math.max(known, last?.highestId ?? 0) / JUMP_IDS) + 1) * JUMP_IDS, ID_MAX);
+  const { clusterId } = await target.admin().describeCluster(call);
+  const skipped = SKIPPED_IDS_MIN + ((xxhash32(utf8Encode(clusterId)) >>> 0) % SPREAD_IDS);
+  const highestId = Math.min(Math.max(known, last?.highestId ?? 0) + skipped, ID_MAX);
   await store.put(entryOf(registry), name, { highestId, isOwn: true }, call);
   return highestId;
 }
@@ -126,11 +163,11 @@ function entryOf(registry: string): Entry<ReservedSchemaIds> {
 }
 
 /** Returns undefined for a topic that is not declared as a registry's, and does not begin like one. */
-function highestIdIn(
+function contentOf(
   target: Client,
   { topic, isDeclared }: { readonly topic: string; readonly isDeclared: boolean },
   call: Call,
-): Promise<number | undefined> {
+): Promise<Content | undefined> {
   return withDeadline(target, call, async (signal) => {
     await using consumer = target.consumer({
       assignments: [{ topic, partition: 0, from: 'earliest' }],
@@ -141,12 +178,14 @@ function highestIdIn(
       signal,
     });
     let highest = isDeclared ? 0 : undefined;
+    const contexts = new Set(['']);
     for await (const message of consumer) {
       const id = idIn(message);
+      if (id && message.key) contexts.add(contextIn(utf8DecodeLossy(message.key)));
       if (id !== undefined) highest = Math.max(highest ?? 0, id);
       else if (highest === undefined) break;
     }
-    return highest;
+    return highest === undefined ? undefined : { highestId: highest, contexts };
   });
 }
 
@@ -154,4 +193,9 @@ function highestIdIn(
 function idIn({ key, value }: Message): number | undefined {
   if (key === null || !REGISTRY_KEY.test(utf8DecodeLossy(key))) return undefined;
   return Number((value && ID_FIELD.exec(utf8DecodeLossy(value))?.[1]) ?? 0);
+}
+
+/** The key of a reservation names a context too, which can have no schemas. */
+function contextIn(key: string): string {
+  return key === RESERVATION_KEY ? '' : (CONTEXT_FIELD.exec(key)?.[1] ?? '');
 }

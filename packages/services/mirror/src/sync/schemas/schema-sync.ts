@@ -5,8 +5,8 @@ import { type Call, type Clusters, failureOf } from '../../cluster/call.ts';
 import { selectsTopic } from '../../cluster/link-scope.ts';
 import type { Registries } from '../../cluster/registries.ts';
 import { configOf, listTopics, sourceTopics, withConfigs } from '../../cluster/topics.ts';
-import type { StateSync } from '../state-sync.ts';
-import { IMPORTED, inheritJumps, jumpOf, SCHEMAS_TOPIC } from './schema-ids.ts';
+import type { StateSync, SyncRound } from '../state-sync.ts';
+import { IMPORTED, inheritJumps, jumpOf, reservingVersion, SCHEMAS_TOPIC } from './schema-ids.ts';
 
 /** Imports the schemas of a registry. A link without one has them only if it copies the registry's topic. */
 export const SCHEMA_SYNC: StateSync = {
@@ -52,13 +52,12 @@ export const SCHEMA_SYNC: StateSync = {
   },
 
   /** The ids also jump in a planned failover, because nothing closes the registry of the source. */
-  async finish(clusters, { link, store, note }, call) {
+  async finish(clusters, { link, store }, call) {
     if (!importsSchemas(link)) return;
     try {
       const stored = { target: clusters.target, store, name: link.name };
-      const jump = (known: number): Promise<number> => jumpOf(stored, { registry: IMPORTED, known }, call);
-      if (!(await registriesOf(clusters).endImport(link, jump, call)))
-        note('the registry here is too old to skip ids, so new schemas may get ids that the source has given out');
+      const jump = (known: number) => jumpOf(stored, { registry: IMPORTED, known }, call).then(reservingVersion);
+      await registriesOf(clusters).endImport(link, jump, call);
     } catch (error) {
       const { code, message } = failureOf(error, call.signal);
       throw new MoldauError(
@@ -68,6 +67,19 @@ export const SCHEMA_SYNC: StateSync = {
     }
   },
 };
+
+/** Resolves when the target has the schemas that the source has now, except those that it refuses. @throws MoldauError */
+export async function importPresent(
+  clusters: Clusters,
+  { link, mayChange }: Pick<SyncRound, 'link' | 'mayChange'>,
+  call: Call,
+): Promise<void> {
+  if (!importsSchemas(link)) return;
+  const left = (await registriesOf(clusters).copy(link, mayChange, call)).find(
+    ({ severity }) => severity === 'pending',
+  );
+  if (left !== undefined) throw new MoldauError('REQUEST_TIMED_OUT', left.message);
+}
 
 export function importsSchemas({ sourceRegistry }: MirrorLink): boolean {
   return sourceRegistry !== '';
