@@ -286,7 +286,11 @@ const STORIES: Record<keyof typeof CHECKERS, Record<string, readonly [passes: St
       [east, east, tail(1)],
     ],
     'a saved record that a failover has aborted does not count': [
-      [write('west', { ...IN_SAVED, isTransactional: true }), write('east', IN_SAVED, 'markers'), saved(0)],
+      [
+        write('west', { ...IN_SAVED, isTransactional: true }),
+        write('west', { ...IN_SAVED, isAbort: true }, 'markers'),
+        saved(0),
+      ],
       [write('west', { ...IN_SAVED, isTransactional: true }), write('west', IN_SAVED, 'markers'), saved(0)],
     ],
     'saved records are there': [

@@ -33,6 +33,8 @@ export interface Write {
   readonly offset: number;
   readonly atMs: number;
   readonly isTransactional: boolean;
+  /** Only for a marker. */
+  readonly isAbort?: boolean;
   /** In a transaction: whether its commit was acknowledged. */
   isAcknowledged: boolean;
   readonly stays: Stay[];

@@ -1,4 +1,4 @@
-import { batchEndOffset, isControl, isTransactional, splitBatches } from '@moldau/records';
+import { batchEndOffset, isControl, isTransactional, markerIn, splitBatches } from '@moldau/records';
 import type {
   MirrorWorld,
   Site,
@@ -113,7 +113,9 @@ export class Witness {
 /** Markers, and the records that libraries write, have no value of the witness. Their batches name them. */
 function* entriesIn(
   batches: Uint8Array,
-): Generator<{ id: string; offset: number; isMarker: boolean; isNamed: boolean; isTransactional: boolean }> {
+): Generator<
+  { id: string; offset: number; isMarker: boolean; isNamed: boolean } & Pick<Write, 'isTransactional' | 'isAbort'>
+> {
   for (const { header, position } of splitBatches(batches)) {
     const text = Buffer.from(batches.buffer, batches.byteOffset + position, header.sizeBytes).toString('latin1');
     const isMarker = isControl(header);
@@ -127,6 +129,7 @@ function* entriesIn(
       isMarker,
       isNamed,
       isTransactional: isTransactional(header),
+      isAbort: isMarker && markerIn(batches.subarray(position), header)?.outcome === 'abort',
     }));
   }
 }

@@ -119,7 +119,7 @@ export function controllerHandlers(
     decided(service.alterMirror, (image, request, context) =>
       withinMirrorBudget(image, request, { decision: alterMirror(image, request, ports.clock.wallMs()), context }),
     ),
-    decided(service.alterMirrorPoint, alterMirrorPoint),
+    decided(service.alterMirrorPoint, guarded(alterMirrorPoint)),
     budgeted(service.alterTeams, guarded(alterTeams)),
     budgeted(service.declareLists, declareLists),
     decided(service.prepareRepair, prepareRepair, ({ brokerId }) =>

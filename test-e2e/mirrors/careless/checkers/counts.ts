@@ -103,9 +103,8 @@ function* savedCounts({ writes, markers }: History, command: Command): Generator
     // A forced failover aborts an open transaction, which the other cluster may still commit and acknowledge.
     const isAborted = (write: Write): boolean =>
       write.isTransactional &&
-      write.side !== side &&
       markers.find((each) => isSaved(each) && each.partition === write.partition && each.offset > write.offset)
-        ?.side === side;
+        ?.isAbort === true;
     const saved = writes.filter((write) => isSaved(write) && !isAborted(write));
     const min = saved.filter(({ isAcknowledged }) => isAcknowledged).length;
     yield { command, what: `the records in ${topic}`, printed, min, max: saved.length };

@@ -51,7 +51,7 @@ export function alterMirrorPoint(
   const { name, peerClusterId, firstMarks } = request;
   const old = image.mirrorPoints.get(mirrorKey(request)) ?? NO_POINT;
   const target = image.mirrors.get(mirrorKey(request))?.target;
-  const next = request.next?.number === old.number + 1 && advances(target) ? request.next : undefined;
+  const next = request.next?.number === old.number + 1 && advances(target, request) ? request.next : undefined;
   const change = MirrorPointRecord.create({
     name,
     peerClusterId,
@@ -108,7 +108,8 @@ export function pointRemovals(
 }
 
 /** A mirror of an older version copies before it has a record. */
-function advances(target: MirrorTarget | undefined): boolean {
+function advances(target: MirrorTarget | undefined, { guard }: AlterMirrorPointRequest): boolean {
+  if (target?.phase === 'failing-back') return guard !== undefined;
   if (target?.phase === 'opening') return target.move?.isForced === false;
   return target === undefined || target.phase === 'copying' || target.phase === 'handing-over';
 }

@@ -51,7 +51,7 @@ export function markKey({ topicId, partition }: PartitionName): string {
   return `${topicId}/${partition}`;
 }
 
-export function positionKey(position: PointPosition): string {
+export function positionKey(position: PartitionName & Pick<PointPosition, 'groupId'>): string {
   return `${markKey(position)}/${position.groupId}`;
 }
 

@@ -9215,9 +9215,11 @@ export interface MirroredResult {
   readonly purgeOffset: number;
   /** DescribeMirrored only. */
   readonly lossOffset: number;
+  /** DescribeMirrored only: no record from this offset on has made the leader's compaction remove another one. */
+  readonly supersedingEnd: number;
 }
 export const MirroredResult: MessageCodec<MirroredResult> = messageCodec<MirroredResult>({
-  empty: () => ({ errorCode: 0, message: '', currentLeader: undefined, logStartOffset: 0, endOffset: 0, state: '', lastBatch: undefined, openTransactions: 0, purgeOffset: 0, lossOffset: 0 }),
+  empty: () => ({ errorCode: 0, message: '', currentLeader: undefined, logStartOffset: 0, endOffset: 0, state: '', lastBatch: undefined, openTransactions: 0, purgeOffset: 0, lossOffset: 0, supersedingEnd: 0 }),
   write(w, m) {
     if (m.errorCode !== 0) w.uint32(8).int32(m.errorCode);
     if (m.message !== '') w.uint32(18).string(m.message);
@@ -9229,6 +9231,7 @@ export const MirroredResult: MessageCodec<MirroredResult> = messageCodec<Mirrore
     if (m.openTransactions !== 0) w.uint32(64).uint32(m.openTransactions);
     if (m.purgeOffset !== 0) int64Write(w.uint32(72), m.purgeOffset);
     if (m.lossOffset !== 0) int64Write(w.uint32(80), m.lossOffset);
+    if (m.supersedingEnd !== 0) int64Write(w.uint32(88), m.supersedingEnd);
   },
   read(r, end) {
     let errorCode: number = 0;
@@ -9241,6 +9244,7 @@ export const MirroredResult: MessageCodec<MirroredResult> = messageCodec<Mirrore
     let openTransactions: number = 0;
     let purgeOffset: number = 0;
     let lossOffset: number = 0;
+    let supersedingEnd: number = 0;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -9274,11 +9278,14 @@ export const MirroredResult: MessageCodec<MirroredResult> = messageCodec<Mirrore
         case 80:
           lossOffset = int64Read(r);
           break;
+        case 88:
+          supersedingEnd = int64Read(r);
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { errorCode, message, currentLeader, logStartOffset, endOffset, state, lastBatch, openTransactions, purgeOffset, lossOffset };
+    return { errorCode, message, currentLeader, logStartOffset, endOffset, state, lastBatch, openTransactions, purgeOffset, lossOffset, supersedingEnd };
   },
 });
 
@@ -10356,18 +10363,22 @@ export interface ClaimPositionsRequest {
   readonly ofQueues: boolean;
   /** Marks only offsets without a leader epoch, as mirrors commit them below level 17, and lowers none. */
   readonly isUpgrade: boolean;
+  /** From level 19. Each replaces an offset that is not lower, with its metadata. */
+  readonly positions: readonly PointPosition[];
 }
 export const ClaimPositionsRequest: MessageCodec<ClaimPositionsRequest> = messageCodec<ClaimPositionsRequest>({
-  empty: () => ({ topics: [], ofQueues: false, isUpgrade: false }),
+  empty: () => ({ topics: [], ofQueues: false, isUpgrade: false, positions: [] }),
   write(w, m) {
     for (const item of m.topics) writeNested(w, 10, ClaimedTopic, item);
     if (m.ofQueues !== false) w.uint32(16).bool(m.ofQueues);
     if (m.isUpgrade !== false) w.uint32(24).bool(m.isUpgrade);
+    for (const item of m.positions) writeNested(w, 34, PointPosition, item);
   },
   read(r, end) {
     const topics: ClaimedTopic[] = [];
     let ofQueues: boolean = false;
     let isUpgrade: boolean = false;
+    const positions: PointPosition[] = [];
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -10380,11 +10391,14 @@ export const ClaimPositionsRequest: MessageCodec<ClaimPositionsRequest> = messag
         case 24:
           isUpgrade = r.bool();
           break;
+        case 34:
+          positions.push(readNested(r, PointPosition));
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { topics, ofQueues, isUpgrade };
+    return { topics, ofQueues, isUpgrade, positions };
   },
 });
 

@@ -4686,20 +4686,24 @@ export interface AlterMirrorPointRequest {
   /** Marks for partitions that get their first transaction. Those that have a mark keep it. */
   readonly firstMarks: readonly PointMark[];
   readonly next?: NextPoint | undefined;
+  /** A failback needs it to store the first point. */
+  readonly guard?: MirrorGuard | undefined;
 }
 export const AlterMirrorPointRequest: MessageCodec<AlterMirrorPointRequest> = messageCodec<AlterMirrorPointRequest>({
-  empty: () => ({ name: '', peerClusterId: '', firstMarks: [], next: undefined }),
+  empty: () => ({ name: '', peerClusterId: '', firstMarks: [], next: undefined, guard: undefined }),
   write(w, m) {
     if (m.name !== '') w.uint32(10).string(m.name);
     if (m.peerClusterId !== '') w.uint32(18).string(m.peerClusterId);
     for (const item of m.firstMarks) writeNested(w, 26, PointMark, item);
     if (m.next !== undefined) writeNested(w, 34, NextPoint, m.next);
+    if (m.guard !== undefined) writeNested(w, 42, MirrorGuard, m.guard);
   },
   read(r, end) {
     let name: string = '';
     let peerClusterId: string = '';
     const firstMarks: PointMark[] = [];
     let next: NextPoint | undefined = undefined;
+    let guard: MirrorGuard | undefined = undefined;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -4715,11 +4719,14 @@ export const AlterMirrorPointRequest: MessageCodec<AlterMirrorPointRequest> = me
         case 34:
           next = readNested(r, NextPoint);
           break;
+        case 42:
+          guard = readNested(r, MirrorGuard);
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { name, peerClusterId, firstMarks, next };
+    return { name, peerClusterId, firstMarks, next, guard };
   },
 });
 

@@ -2,7 +2,7 @@
 import { lengthDelimitedEnd, type MessageCodec, messageCodec, readNested, writeNested } from '../codec.ts';
 import { int64Read, int64Write } from '../int64.ts';
 import { type EnumCodec, enumCodec } from '../enum-codec.ts';
-import { Acl, Membership, QuotaEntityPart } from './metadata-v1.ts';
+import { Acl, Membership, PointPosition, QuotaEntityPart } from './metadata-v1.ts';
 
 export type MirrorLinkState = 'unspecified' | 'active' | 'paused' | 'failing-over' | 'failed-over';
 export const mirrorLinkStateCodec: EnumCodec<MirrorLinkState> = enumCodec([[0, 'unspecified'], [1, 'active'], [2, 'paused'], [3, 'failing-over'], [4, 'failed-over']]);
@@ -236,11 +236,13 @@ export interface FailoverPoint {
   readonly cutMs: number;
   /** From level 19. Has the records that were copied beyond that point; empty if there were none. */
   readonly savedTopic: string;
-  /** From level 19. The point may have gone on without this topic, because nothing copied it. */
-  readonly isLeftOut: boolean;
+  /** From level 19. Why the topic, or an offset in it, is not as that point has it; empty if all is. */
+  readonly offPoint: string;
+  /** From level 19. Unix ms of a planned failover, or else `cut_ms`, if the topic had marks. A failback marks `end_offsets`. */
+  readonly markedMs: number;
 }
 export const FailoverPoint: MessageCodec<FailoverPoint> = messageCodec<FailoverPoint>({
-  empty: () => ({ topic: '', topicId: '', sourceTopicId: '', endOffsets: [], cutMs: 0, savedTopic: '', isLeftOut: false }),
+  empty: () => ({ topic: '', topicId: '', sourceTopicId: '', endOffsets: [], cutMs: 0, savedTopic: '', offPoint: '', markedMs: 0 }),
   write(w, m) {
     if (m.topic !== '') w.uint32(10).string(m.topic);
     if (m.topicId !== '') w.uint32(18).string(m.topicId);
@@ -252,7 +254,8 @@ export const FailoverPoint: MessageCodec<FailoverPoint> = messageCodec<FailoverP
     }
     if (m.cutMs !== 0) int64Write(w.uint32(40), m.cutMs);
     if (m.savedTopic !== '') w.uint32(50).string(m.savedTopic);
-    if (m.isLeftOut !== false) w.uint32(56).bool(m.isLeftOut);
+    if (m.offPoint !== '') w.uint32(58).string(m.offPoint);
+    if (m.markedMs !== 0) int64Write(w.uint32(64), m.markedMs);
   },
   read(r, end) {
     let topic: string = '';
@@ -261,7 +264,8 @@ export const FailoverPoint: MessageCodec<FailoverPoint> = messageCodec<FailoverP
     const endOffsets: number[] = [];
     let cutMs: number = 0;
     let savedTopic: string = '';
-    let isLeftOut: boolean = false;
+    let offPoint: string = '';
+    let markedMs: number = 0;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -286,14 +290,48 @@ export const FailoverPoint: MessageCodec<FailoverPoint> = messageCodec<FailoverP
         case 50:
           savedTopic = r.string();
           break;
-        case 56:
-          isLeftOut = r.bool();
+        case 58:
+          offPoint = r.string();
+          break;
+        case 64:
+          markedMs = int64Read(r);
           break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { topic, topicId, sourceTopicId, endOffsets, cutMs, savedTopic, isLeftOut };
+    return { topic, topicId, sourceTopicId, endOffsets, cutMs, savedTopic, offPoint, markedMs };
+  },
+});
+
+/** Key positions/TOPIC-ID/PART/NAME, from level 19: offsets with which groups went on after a forced failover to a point. */
+export interface FailoverPositions {
+  readonly part: number;
+  readonly positions: readonly PointPosition[];
+}
+export const FailoverPositions: MessageCodec<FailoverPositions> = messageCodec<FailoverPositions>({
+  empty: () => ({ part: 0, positions: [] }),
+  write(w, m) {
+    if (m.part !== 0) w.uint32(8).int32(m.part);
+    for (const item of m.positions) writeNested(w, 18, PointPosition, item);
+  },
+  read(r, end) {
+    let part: number = 0;
+    const positions: PointPosition[] = [];
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 8:
+          part = r.int32();
+          break;
+        case 18:
+          positions.push(readNested(r, PointPosition));
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { part, positions };
   },
 });
 
@@ -1012,9 +1050,11 @@ export interface SavedPartition {
   /** Those of the old copy. The loss offset is 0 below level 19. */
   readonly purgeOffset: number;
   readonly lossOffset: number;
+  /** From level 19. Compaction may have removed values of the old copy in favour of a tail that a failback has removed. */
+  readonly lacksValues: boolean;
 }
 export const SavedPartition: MessageCodec<SavedPartition> = messageCodec<SavedPartition>({
-  empty: () => ({ partition: 0, savedTopic: '', savedTopicId: '', savedMs: 0, cutOffset: 0, endOffset: 0, lastEpoch: 0, lostOffset: 0, isTemporary: false, wholeOffset: 0, isRestoring: false, isObsolete: false, purgeOffset: 0, lossOffset: 0 }),
+  empty: () => ({ partition: 0, savedTopic: '', savedTopicId: '', savedMs: 0, cutOffset: 0, endOffset: 0, lastEpoch: 0, lostOffset: 0, isTemporary: false, wholeOffset: 0, isRestoring: false, isObsolete: false, purgeOffset: 0, lossOffset: 0, lacksValues: false }),
   write(w, m) {
     if (m.partition !== 0) w.uint32(8).int32(m.partition);
     if (m.savedTopic !== '') w.uint32(18).string(m.savedTopic);
@@ -1030,6 +1070,7 @@ export const SavedPartition: MessageCodec<SavedPartition> = messageCodec<SavedPa
     if (m.isObsolete !== false) w.uint32(96).bool(m.isObsolete);
     if (m.purgeOffset !== 0) int64Write(w.uint32(104), m.purgeOffset);
     if (m.lossOffset !== 0) int64Write(w.uint32(112), m.lossOffset);
+    if (m.lacksValues !== false) w.uint32(120).bool(m.lacksValues);
   },
   read(r, end) {
     let partition: number = 0;
@@ -1046,6 +1087,7 @@ export const SavedPartition: MessageCodec<SavedPartition> = messageCodec<SavedPa
     let isObsolete: boolean = false;
     let purgeOffset: number = 0;
     let lossOffset: number = 0;
+    let lacksValues: boolean = false;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -1091,11 +1133,14 @@ export const SavedPartition: MessageCodec<SavedPartition> = messageCodec<SavedPa
         case 112:
           lossOffset = int64Read(r);
           break;
+        case 120:
+          lacksValues = r.bool();
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { partition, savedTopic, savedTopicId, savedMs, cutOffset, endOffset, lastEpoch, lostOffset, isTemporary, wholeOffset, isRestoring, isObsolete, purgeOffset, lossOffset };
+    return { partition, savedTopic, savedTopicId, savedMs, cutOffset, endOffset, lastEpoch, lostOffset, isTemporary, wholeOffset, isRestoring, isObsolete, purgeOffset, lossOffset, lacksValues };
   },
 });
 

@@ -1,7 +1,8 @@
 /** Which topics and groups a link copies, and which of them have moved to the target. */
 
+import { partitionKey } from '@moldau/client/parts';
 import { matchesPattern, matchesTopicPattern } from '@moldau/metadata';
-import type { MirrorLink } from '@moldau/proto';
+import type { FailoverPoint, MirrorLink } from '@moldau/proto';
 
 /** Whether the topic belongs to the link. It may have moved. */
 export function selectsTopic({ topics, excludedTopics }: MirrorLink, name: string): boolean {
@@ -34,4 +35,13 @@ export function unmoved<T extends { readonly name: string }>(link: MirrorLink, t
 /** Whether a failover of the whole link has not begun. */
 export function isWorking({ state }: MirrorLink): boolean {
   return state === 'active' || state === 'paused';
+}
+
+/** Returns the failover points, lowered to where the failover has found that the clusters differ. */
+export function agreedPoints({ failoverPoints, divergences }: MirrorLink): FailoverPoint[] {
+  const offsets = new Map(divergences.map((each) => [partitionKey(each), each.offset]));
+  return failoverPoints.map((point) => ({
+    ...point,
+    endOffsets: point.endOffsets.map((end, partition) => offsets.get(partitionKey({ ...point, partition })) ?? end),
+  }));
 }

@@ -11,7 +11,7 @@ import {
 } from '@moldau/client/parts';
 import type { GroupKind } from '@moldau/metadata';
 import {
-  type ClaimPositionsRequest,
+  ClaimPositionsRequest,
   type Coverage,
   DescribePositionsRequest,
   DescribePositionsResponse,
@@ -49,7 +49,8 @@ export function targetPositions(
   );
 }
 
-export async function claimPositions(target: Client, request: ClaimPositionsRequest, call: Call): Promise<void> {
+export async function claimPositions(target: Client, claim: Partial<ClaimPositionsRequest>, call: Call): Promise<void> {
+  const request = ClaimPositionsRequest.create(claim);
   await askAll(target, request.ofQueues ? 'queues' : 'groups', call, (channel, limits) =>
     channel.call(MirrorGroupsApiService.claimPositions, request, limits),
   );

@@ -36,10 +36,10 @@ export interface RecoveryPoint {
   readonly completeMs: number | null;
   /** Transactions that are open at the end of the copy. A failover aborts them. */
   readonly abortedTransactions: number;
-  /** Unix ms of the consistent point at which the topic is cut. Absent if the copy is opened as it is. */
+  /** Unix ms of the consistent point at which the topic is cut. Absent without one, or if any topic is off it. */
   readonly consistentMs?: number;
-  /** Set if that point may have gone on without this topic. */
-  readonly isLeftOut?: true;
+  /** Why the topic, or an offset in it, is not as the consistent point has it. */
+  readonly offPoint?: string;
   /** Has the records of the topic that were copied beyond that point. */
   readonly savedTopic?: string;
 }
@@ -85,6 +85,7 @@ export async function recoveryPoints(
     marked.set(partitionKey(at), await countAborts(clusters.target, at, { start, end: target.end }, call));
   });
   const whole = new Set(link.wholeTopics);
+  const isAtPoint = points.every(({ offPoint }) => offPoint === '');
   /** A source that has deleted all offsets of a copy shows no loss, although it may have had one in an election. */
   const mayHideLoss = ({ source, target }: ComparedPartition, at: CopyPartition, end: number): boolean => {
     if (of.isCompared || clusters.source === undefined || whole.has(at.topic)) return false;
@@ -107,7 +108,7 @@ export async function recoveryPoints(
     const unknown = compared.unknown ?? (isUnconfirmed ? 'the source has not confirmed its history' : undefined);
     const copyEnd = lostOffset === undefined ? end : Math.max(lostOffset, source?.start ?? 0);
     const beyond = lagRecords({ sourceEnd: source?.end ?? last?.sourceEndOffset ?? -1, copyEnd });
-    const { cutMs, savedTopic } = point;
+    const { cutMs, savedTopic, offPoint } = point;
     const copiedMs = cutMs > 0 && end < (last?.endOffset ?? 0) ? cutMs : (last?.completeMs ?? null);
     const completeMs = missingOffsets === 0 && unknown === undefined ? askedMs : copiedMs;
     return [
@@ -117,8 +118,8 @@ export async function recoveryPoints(
         endOffset: end,
         earlierOffsets: relation === 'only in target' ? 0 : (compared.earlierOffsets?.source ?? null),
         ...(lostOffset === undefined ? { completeMs } : { divergesAt: lostOffset }),
-        ...(cutMs > 0 && { consistentMs: cutMs }),
-        ...(point.isLeftOut && { isLeftOut: true }),
+        ...(cutMs > 0 && isAtPoint && { consistentMs: cutMs }),
+        ...(offPoint !== '' && { offPoint }),
         ...(savedTopic !== '' && { savedTopic }),
         abortedTransactions: of.aborted.get(key) ?? marked.get(key) ?? 0,
       },

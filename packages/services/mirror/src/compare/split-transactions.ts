@@ -47,7 +47,7 @@ export async function findSplits(
   call: Call,
 ): Promise<Splits> {
   const incomplete = points.filter((it) => !it.isExact || it.missingRecords + it.abortedTransactions > 0);
-  const isConsistent = points.some((it) => it.consistentMs !== undefined) && !points.some((it) => it.isLeftOut);
+  const isConsistent = points.some((it) => it.consistentMs !== undefined);
   if (isConsistent || incomplete.length === 0 || points.length < 2)
     return { producers: [], groupIds: [], unknown: undefined };
   const found = new Map<ProducerId, SplitTransactions>();

@@ -101,7 +101,11 @@ export class LinkRun {
       [...this.#copies.values()].flatMap((copy) => (this.#isHalted(copy) ? [] : copy.topic));
     const importSchemas = (): Promise<void> =>
       importPresent(clusters, { link, mayChange: this.#mayChange }, this.#call);
-    this.#point = new PointKeeper(clusters, link, { followed, isLeftOut, importSchemas }, this.#call);
+    const broken = (): ConfiguredTopic[] =>
+      [...this.#copies.values()].flatMap(({ topic, error }) =>
+        error === '' || this.#orphans.has(topic.topicId) ? [] : topic,
+      );
+    this.#point = new PointKeeper(clusters, link, { followed, broken, isLeftOut, importSchemas }, this.#call);
     this.#point.pointMs = state.store.progress(link.name)?.pointMs ?? 0;
     this.#context = {
       ...clusters,

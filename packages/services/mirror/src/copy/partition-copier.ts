@@ -12,6 +12,7 @@ import type { AppendMirroredRequest, MirroredResult } from '@moldau/proto';
 import { type BatchHeader, batchEndOffset, batchPlaceAt, splitBatches } from '@moldau/records';
 import { type BatchReader, type Subscription, unreadableText } from '../cluster/batch-reader.ts';
 import { type Call, type Clusters, failureOf } from '../cluster/call.ts';
+import { Failures } from '../cluster/failures.ts';
 import { appendMirrored, type CopyPartition, type Purges } from '../cluster/mirror-calls.ts';
 import { checkPassed, describeSides, resume } from '../history/comparison.ts';
 import { followedStart, keepsRecords } from '../history/kept-records.ts';
@@ -35,7 +36,7 @@ const NO_BYTES = new Uint8Array(0);
 export interface CopyContext extends Clusters, RepairContext {
   readonly reader: BatchReader;
   readonly throttle: Throttle;
-  readonly point: Pick<PointKeeper, 'mark' | 'startLimit'>;
+  readonly point: Pick<PointKeeper, 'mark' | 'limits'>;
   readonly creditBytes: () => number;
   readonly copied: (counts: { readonly bytes: number; readonly records: number }) => void;
   /** The source has deleted these offsets before they were copied. */
@@ -55,7 +56,7 @@ export class PartitionCopier {
   readonly #of: CopiedTopic;
   readonly #history: CopyHistory;
   readonly #call: Call & { readonly signal: AbortSignalLike };
-  #failing: { readonly sinceMs: number; count: number; message: string } | undefined;
+  readonly #failures: Failures;
   #endOffset: Offset = 0;
   #lastEpoch = -1;
   #heldStart: Timer | undefined;
@@ -66,6 +67,7 @@ export class PartitionCopier {
     this.#of = of;
     this.#history = new CopyHistory(context, of, at);
     this.#call = { timeoutMs: CALL_MS, signal };
+    this.#failures = new Failures(this.#ports.clock, PROBLEM_AFTER_MS);
   }
 
   /** The end of the copy as this copier knows it; 0 after a failure. */
@@ -80,29 +82,28 @@ export class PartitionCopier {
 
   /** Why the copy has not advanced for some time. */
   get problem(): string | undefined {
-    const failing = this.#failing;
-    const isLasting = failing !== undefined && this.#ports.clock.nowMs() - failing.sinceMs >= PROBLEM_AFTER_MS;
-    return isLasting ? `partition ${this.#at.partition}: ${failing.message}` : undefined;
+    const { lasting } = this.#failures;
+    return lasting && `partition ${this.#at.partition}: ${lasting.message}`;
   }
 
   /** Resolves only when the copy must not go on, with the reason. @throws MoldauError when the signal aborts */
   async run(): Promise<string> {
     const { signal } = this.#call;
-    const { clock, timers, random, logger } = this.#ports;
+    const { timers, random, logger } = this.#ports;
     for (;;) {
       try {
         await this.#copy();
       } catch (error) {
         if (error instanceof Divergence) return `partition ${this.#at.partition}: ${error.message}`;
         this.#endOffset = 0;
-        const { code, message } = failureOf(error, signal);
+        const failure = failureOf(error, signal);
+        const { code, message } = failure;
         logger.debug('copying is interrupted', { ...this.#at, code, reason: message });
         // Another copier is ahead. This one tries again later, and takes over if the other one has ended.
         const isOutrun = code === 'INVALID_RECORD_STATE';
-        const failing = this.#failing ?? { sinceMs: clock.nowMs(), count: 0, message };
-        this.#failing = isOutrun ? undefined : { ...failing, count: failing.count + 1, message };
+        if (isOutrun) this.#failures.end();
         const bounds = { msMin: BACKOFF_MS_MIN, msMax: BACKOFF_MS_MAX };
-        const waitMs = isOutrun ? BACKOFF_MS_MAX : exponentialBackoffMs(bounds, failing.count + 1);
+        const waitMs = isOutrun ? BACKOFF_MS_MAX : exponentialBackoffMs(bounds, this.#failures.add(failure));
         await delay(timers, withJitter(random, waitMs, { from: 0.5, to: 1 }), signal);
       }
     }
@@ -132,7 +133,7 @@ export class PartitionCopier {
     this.#endOffset = copy.endOffset;
     const resumed = await resume(reader, { ...sides, copy, creditBytes: creditBytes() }, this.#call.signal);
     if ('reason' in resumed) throw new Divergence(resumed.reason);
-    if (copy.endOffset === end) this.#failing = undefined;
+    if (copy.endOffset === end) this.#failures.end();
     try {
       const { leaderEpoch } = resumed.of;
       if (start < end && leaderEpoch > Math.max(lastEpoch, 0))
@@ -157,14 +158,15 @@ export class PartitionCopier {
         last === undefined ? copy.endOffset : batchEndOffset(last),
       );
       // Records that were deleted before they were copied must not become a gap that readers pass unawares.
-      const start = wanted > copy.endOffset ? wanted : Math.min(wanted, this.#context.point.startLimit(this.#at));
+      const start =
+        wanted > copy.endOffset ? wanted : Math.min(wanted, this.#context.point.limits(this.#at).startOffset);
       this.#heldStart?.cancel();
       if (wanted > Math.max(start, copy.logStartOffset))
         this.#heldStart = this.#ports.timers.after(HELD_START_MS, () => subscription.repeatStart());
       await this.#markTransactions(copy, headers);
       if (fresh.length > 0 || start > copy.logStartOffset) {
         copy = await this.#append(copy, { records: fresh, logStartOffset: start, ...purges });
-        this.#failing = undefined;
+        this.#failures.end();
       }
       if (last !== undefined) this.#history.reached();
       subscription.done(records.length);
@@ -175,8 +177,10 @@ export class PartitionCopier {
     { endOffset, logStartOffset }: MirroredResult,
     headers: readonly BatchHeader[],
   ): Promise<void> {
-    const offset = headers.find((it) => isOfTransaction(it) && it.baseOffset >= endOffset)?.baseOffset;
-    if (offset === undefined) return;
+    const fresh = headers.filter(({ baseOffset }) => baseOffset >= endOffset);
+    // A copy that ends before its mark has lost records, so the mark does not lie among these batches.
+    const offset = fresh[0]?.baseOffset;
+    if (offset === undefined || !fresh.some(isOfTransaction)) return;
     const { topicId, partition } = this.#at;
     const mark = { topicId, partition, startOffset: logStartOffset, stableOffset: offset, endOffset: offset };
     await this.#context.point.mark(mark);

@@ -10,7 +10,9 @@ import { lastEpochOf, type StoredLink } from '../history/history-entries.ts';
 import { releaseOldCopies } from '../history/old-copies.ts';
 import { repairPartitions, savePartitions } from '../history/repair.ts';
 import type { CopiedTopic, DoubtfulCopy } from './copy-history.ts';
-import type { PartitionCopier } from './partition-copier.ts';
+import type { CopyContext, PartitionCopier } from './partition-copier.ts';
+
+type Context = Clusters & StoredLink & Pick<CopyContext, 'point'>;
 
 /** A copied topic of a link, with the copiers of its partitions. */
 export class TopicCopy implements CopiedTopic {
@@ -21,14 +23,14 @@ export class TopicCopy implements CopiedTopic {
   unnoted: string | undefined;
   /** The partition of that copier, and its end. */
   stoppedAt: { readonly at: CopyPartition; readonly endOffset: number; readonly lastEpoch: number } | undefined;
-  readonly #of: Clusters & StoredLink;
+  readonly #of: Context;
   /** The doubtful copies that this run has saved, by partition. */
   readonly #saved = new Map<number, DoubtfulCopy>();
   #needsRepair = false;
   /** The error whose lost records are saved. */
   #savedError = '';
 
-  constructor(of: Clusters & StoredLink, topic: ConfiguredTopic) {
+  constructor(of: Context, topic: ConfiguredTopic) {
     this.#of = of;
     this.topic = topic;
   }
@@ -90,7 +92,8 @@ export class TopicCopy implements CopiedTopic {
   async repair(mayChange: () => Promise<boolean>, call: Call): Promise<MirrorProblem[]> {
     const [of, { topic, error }] = [this.#of, this];
     try {
-      if (error === '') await releaseOldCopies(of, topic, call);
+      const markedEnd = (at: CopyPartition): number => of.point.limits(at).endOffset;
+      if (error === '') await releaseOldCopies({ ...of, markedEnd }, topic, call);
       if (error === '' ? this.#needsRepair : error !== this.#savedError) {
         // A command has stopped the topic, and saves its records itself.
         const found = (await compareCopies(of, subjectsOf(topic), call)).filter(

@@ -24,9 +24,12 @@ export async function saveOldCopies(of: Clusters & StoredLink, surveyed: Surveye
     loss: undefined,
     isStale: keptEnds[tail.at.partition] === 0 && !restored.has(tail.at.partition),
   }));
-  const added = [...(await savePartitions(of, topic, found, call)).values()].map((saved) => ({
-    ...saved,
-    wholeOffset: present(partitions[saved.partition]?.source, 'the offsets of the source').end,
+  const saved = await savePartitions(of, topic, found, call);
+  const added = await mapConcurrently(tails, async ({ at, startOffset }) => ({
+    ...present(saved.get(at.partition), 'the old copy'),
+    wholeOffset: present(partitions[at.partition]?.source, 'the offsets of the source').end,
+    // Compaction goes on while the records are saved.
+    lacksValues: (await describeMirrored(of.target, at, call)).supersedingEnd > startOffset,
   }));
   await of.store.changeMembers(savedSet(of.name, topic), { added }, call);
 }

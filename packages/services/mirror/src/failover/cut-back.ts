@@ -2,31 +2,60 @@
 import { type Offset, present } from '@moldau/base';
 import { type Client, MoldauError } from '@moldau/client';
 import { partitionKey, unlessError } from '@moldau/client/parts';
-import { markKey, matchesPattern, movesAll } from '@moldau/metadata';
-import { FailoverPoint, type MirroredResult, type MirrorMove, type MirrorProgress } from '@moldau/proto';
-import { type Call, failureOf, mapConcurrently } from '../cluster/call.ts';
-import { type CopyPartition, describeMirrored, truncateMirrored } from '../cluster/mirror-calls.ts';
+import { markKey, matchesPattern, movesAll, positionKey } from '@moldau/metadata';
+import {
+  FailoverPoint,
+  type MirroredResult,
+  type MirrorMove,
+  type MirrorProgress,
+  type PointMark,
+  type SavedPartition,
+} from '@moldau/proto';
+import { type Call, failureOf, mapConcurrently, withDeadline } from '../cluster/call.ts';
+import { type CopyPartition, truncateMirrored } from '../cluster/mirror-calls.ts';
 import { readRange } from '../cluster/read-range.ts';
 import { type ConfiguredTopic, configOf, inSource, partitionsOf } from '../cluster/topics.ts';
+import { storePositions } from '../history/failover-positions.ts';
+import type { StoredLink } from '../history/history-entries.ts';
 import { lowerPositions } from '../history/repair.ts';
-import { listSavedTopics, saveTails } from '../history/saved-topics.ts';
+import { listSavedTopics, type SavedTopics, saveTails } from '../history/saved-topics.ts';
 import { type Tail, tailFrom } from '../history/tails.ts';
 import { abortUndecided } from '../history/undecided-transactions.ts';
 import type { Runner } from '../link/move.ts';
-import { readPoint, type StoredPoint } from '../point/point-calls.ts';
+import type { StoredPoint } from '../point/point-calls.ts';
 import { isOfTransaction } from '../point/point-plan.ts';
-import { commitMarked, offsetsOf } from '../sync/groups/group-commits.ts';
+import { changeTo, commitMarked, offsetsOf, type StoredOffset } from '../sync/groups/group-commits.ts';
+import { KNOWN } from '../sync/groups/known-groups.ts';
 import { positionGuard } from '../sync/rounds/guarded-call.ts';
 import { stopTopics } from './promotion.ts';
 
-type Outcome = Pick<FailoverPoint, 'cutMs' | 'savedTopic' | 'isLeftOut'>;
+export type Outcome = Pick<FailoverPoint, 'cutMs' | 'savedTopic' | 'offPoint' | 'markedMs'>;
 
-export const NOT_CUT: Outcome = { cutMs: 0, savedTopic: '', isLeftOut: false };
+export const NOT_CUT: Outcome = { cutMs: 0, savedTopic: '', offPoint: '', markedMs: 0 };
+
+/** Time for reading the offsets of a group that the point lacks. No topic must stay closed because of it. */
+const OFFSETS_MS = 3_000;
+
+/** A stopped copy, and its partitions. */
+interface Stopped {
+  readonly copy: ConfiguredTopic;
+  readonly ends: readonly MirroredResult[];
+  /** The old copies that it has got back. */
+  readonly restored?: readonly SavedPartition[];
+}
+
+/** What a failover reads once for all its topics. */
+interface Work extends Runner {
+  readonly move: MirrorMove;
+  readonly saved: ReadonlyMap<string, SavedTopics>;
+  /** The offsets of the moving groups before the cut, by topic. */
+  readonly offsets: ReadonlyMap<string, readonly (StoredOffset & { readonly groupId: string })[]>;
+}
 
 /** The stored point, for those who fail over to it. */
 export class CutBack {
   readonly #timeMs: number;
-  readonly #marks: ReadonlyMap<string, StoredPoint['marks'][number]>;
+  readonly #marks: ReadonlyMap<string, PointMark>;
   readonly #positions: ReadonlyMap<string, StoredPoint['positions']>;
   /** The topics for which a copier has last reported a problem. */
   readonly #troubled: ReadonlySet<string>;
@@ -40,11 +69,7 @@ export class CutBack {
   }
 
   /** Returns undefined if the mirror has no point. */
-  static async open(
-    { target, store, name }: Pick<Runner, 'target' | 'store' | 'name'>,
-    call: Call,
-  ): Promise<CutBack | undefined> {
-    const point = await readPoint(target, store.link(name), call);
+  static of(point: StoredPoint, { store, name }: StoredLink): CutBack | undefined {
     return point.number === 0 || point.marks.length === 0 ? undefined : new CutBack(point, store.progress(name));
   }
 
@@ -63,88 +88,151 @@ export class CutBack {
     return end;
   }
 
-  outcomeOf(copy: ConfiguredTopic, savedTopic: string): Outcome {
-    const isTroubled = configOf(copy, 'mirror.error') !== '' || this.#troubled.has(copy.name);
-    const isLeftOut = isTroubled && !partitionsOf(copy).some((at) => this.#marks.has(markKey(at)));
-    return { cutMs: this.#timeMs, savedTopic, isLeftOut };
+  /** Says whether the cut brings a copy to the point. */
+  outcomeOf(stopped: Stopped): Outcome {
+    const cutMs = this.#timeMs;
+    const isMarked = this.#marksOf(stopped).length > 0;
+    return { cutMs, savedTopic: '', offPoint: this.#offPoint(stopped), markedMs: isMarked ? cutMs : 0 };
   }
 
-  async apply(runner: Runner, move: MirrorMove, copy: ConfiguredTopic, call: Call): Promise<Outcome> {
-    const { target } = runner;
-    const partitions = partitionsOf(copy).filter((at) => this.#marks.has(markKey(at)));
-    let savedTopic = '';
-    if (partitions.length > 0) {
-      const tails = (await mapConcurrently(partitions, (at) => this.#tailOf(runner, at, call))).flat();
-      savedTopic = await save(runner, { copy, tails, acceptsLoss: move.acceptsLoss }, call);
-      await lowerPositions(target, copy, new Map(tails.map(({ at, offset }) => [at.partition, offset])), call);
-      await mapConcurrently(tails, ({ at, offset, endOffset: expectedEnd }) =>
-        truncateMirrored(target, at, { offset, expectedEnd }, call),
-      );
-    }
-    await this.#setPositions(runner, move, copy, call);
-    return this.outcomeOf(copy, savedTopic);
+  /** Returns the function that cuts one of these copies. It also returns whether the ends of the copy have changed. */
+  async prepare(
+    runner: Runner,
+    { move, copies }: { readonly move: MirrorMove; readonly copies: readonly ConfiguredTopic[] },
+    call: Call,
+  ): Promise<(stopped: Stopped) => Promise<{ readonly outcome: Outcome; readonly isCut: boolean }>> {
+    const [saved, offsets] = await Promise.all([
+      listSavedTopics(runner.target, copies.map(pointOf), call),
+      movingOffsets(runner, move, call),
+    ]);
+    return (stopped) => this.#apply({ ...runner, move, saved, offsets }, stopped, call);
   }
 
-  async #tailOf({ target, note }: Runner, at: CopyPartition, call: Call): Promise<Tail[]> {
-    const mark = present(this.#marks.get(markKey(at)), 'a mark');
-    const copy = await describeMirrored(target, at, call);
-    const { endOffset, logStartOffset } = copy;
-    if (logStartOffset > mark.endOffset)
-      note(`${partitionKey(at)} has lost the records of the consistent point: they were deleted while it stood still`);
-    const offset = await this.endOf(target, at, copy, call);
-    if (offset === endOffset) return [];
-    return [await tailFrom(target, { at, offset, endOffset }, () => Promise.resolve(mark.stableOffset), call)];
-  }
-
-  /** The copier's rounds keep these offsets at or behind the point. A transaction needs them exactly. */
-  async #setPositions(runner: Runner, move: MirrorMove, copy: ConfiguredTopic, call: Call): Promise<void> {
-    const { target, store, name, note } = runner;
-    const positions = (this.#positions.get(copy.topicId) ?? []).filter(
-      ({ groupId }) => movesAll(move) || matchesPattern(move.groups, groupId),
+  async #apply(work: Work, stopped: Stopped, call: Call): Promise<{ outcome: Outcome; isCut: boolean }> {
+    const [{ target }, { copy }] = [work, stopped];
+    const found = await mapConcurrently(this.#marksOf(stopped), async ({ at, mark, end }) => {
+      const tail = { at, offset: await this.endOf(target, at, end, call), endOffset: end.endOffset };
+      if (tail.offset === tail.endOffset) return [];
+      return [await tailFrom(target, tail, () => Promise.resolve(mark.stableOffset), call)];
+    });
+    const tails = found.flat();
+    const savedTopic = await save(work, { copy, tails }, call);
+    await lowerPositions(target, copy, new Map(tails.map(({ at, offset }) => [at.partition, offset])), call);
+    await mapConcurrently(tails, ({ at, offset, endOffset: expectedEnd }) =>
+      truncateMirrored(target, at, { offset, expectedEnd }, call),
     );
-    await mapConcurrently([...Map.groupBy(positions, ({ groupId }) => groupId)], async ([groupId, own]) => {
-      const stored = new Map((await offsetsOf(target, groupId, call)).map((each) => [partitionKey(each), each]));
-      const changes = own.flatMap((position) => {
-        const wanted = { ...position, topic: copy.name, offset: BigInt(position.offset) };
-        const before = stored.get(partitionKey(wanted));
-        const isSet = before?.offset === wanted.offset && before.metadata === wanted.metadata;
-        return isSet ? [] : { ...wanted, before, leaderEpoch: -1, isDeleted: false };
-      });
-      const guard = positionGuard(store.link(name), call);
-      const outcomes = await commitMarked(target, { groupId, guard }, changes, call);
-      if (outcomes.includes('changed')) throw runner.control.overtaken();
-      if (outcomes.some((outcome) => outcome !== 'stored'))
-        note(
-          `group ${groupId} is used in this cluster, and keeps its offsets in topic ${copy.name}. They may not fit its results`,
-        );
+    const positions = (this.#positions.get(copy.topicId) ?? []).filter(({ groupId }) => moves(work.move, groupId));
+    const [unset] = await setPositions(work, copy, positions, call);
+    const others = (work.offsets.get(copy.name) ?? []).map(({ groupId, partition, offset, metadata }) => ({
+      groupId,
+      topicId: copy.topicId,
+      partition,
+      offset: Number(offset),
+      metadata,
+    }));
+    const all = new Map([...others, ...positions].map((position) => [positionKey(position), position]));
+    await storePositions(work, copy.topicId, [...all.values()], call);
+    const outcome = { ...this.outcomeOf(stopped), savedTopic };
+    if (unset !== undefined) outcome.offPoint ||= `group ${unset} is used in this cluster, and keeps its own offsets`;
+    return { outcome, isCut: tails.length > 0 };
+  }
+
+  #marksOf({ copy, ends }: Stopped): { at: CopyPartition; mark: PointMark; end: MirroredResult }[] {
+    return partitionsOf(copy).flatMap((at) => {
+      const mark = this.#marks.get(markKey(at));
+      return mark === undefined ? [] : { at, mark, end: present(ends[at.partition], 'the end of a copy') };
     });
   }
+
+  #offPoint(stopped: Stopped): string {
+    const [{ copy, restored = [] }, marks] = [stopped, this.#marksOf(stopped)];
+    // A copy that is not followed loses its marks, unless it waits for a repair.
+    if (configOf(copy, 'mirror.error') !== '' || (this.#troubled.has(copy.name) && marks.length === 0))
+      return 'it had a problem, so the point may have gone on without it';
+    const lacking = marks.find(
+      ({ at, mark, end }) =>
+        end.logStartOffset > mark.endOffset ||
+        end.endOffset < mark.endOffset ||
+        restored.some(({ partition, lacksValues }) => partition === at.partition && lacksValues),
+    );
+    return lacking === undefined ? '' : `partition ${lacking.at.partition} lacks records that it had at that point`;
+  }
+}
+
+function moves(move: MirrorMove, groupId: string): boolean {
+  return movesAll(move) || matchesPattern(move.groups, groupId);
+}
+
+function pointOf(copy: ConfiguredTopic): FailoverPoint {
+  return FailoverPoint.create({ topic: copy.name, topicId: copy.topicId, sourceTopicId: inSource(copy).topicId });
+}
+
+/** A group that the point lacks may have committed its first transaction in the source after it. */
+async function movingOffsets(
+  { target, store, name, note }: Runner,
+  move: MirrorMove,
+  call: Call,
+): Promise<Work['offsets']> {
+  const groupIds = (store.get(KNOWN, name)?.groupIds ?? []).filter((groupId) => moves(move, groupId));
+  const offsets: (StoredOffset & { readonly groupId: string })[] = [];
+  try {
+    await withDeadline(target, { ...call, timeoutMs: OFFSETS_MS }, (signal) =>
+      mapConcurrently(groupIds, async (groupId) => {
+        for (const each of await offsetsOf(target, groupId, { ...call, signal })) offsets.push({ ...each, groupId });
+      }),
+    );
+  } catch (error) {
+    note(`the offsets of some groups are not noted for a failback: ${failureOf(error, call.signal).message}`);
+  }
+  return Map.groupBy(offsets, ({ topic }) => topic);
+}
+
+/**
+ * The copier's rounds keep these offsets at or behind the point. A transaction needs them exactly.
+ *
+ * @returns the groups that keep other offsets
+ */
+async function setPositions(
+  { target, store, name, control }: Runner,
+  { name: topic }: ConfiguredTopic,
+  positions: StoredPoint['positions'],
+  call: Call,
+): Promise<string[]> {
+  const unset = await mapConcurrently([...Map.groupBy(positions, ({ groupId }) => groupId)], async ([groupId, own]) => {
+    const stored = new Map((await offsetsOf(target, groupId, call)).map((each) => [partitionKey(each), each]));
+    const changes = own.flatMap((position) => {
+      const wanted = { ...position, topic, offset: BigInt(position.offset), leaderEpoch: -1 };
+      return changeTo(wanted, stored.get(partitionKey(wanted)));
+    });
+    const guard = positionGuard(store.link(name), call);
+    const outcomes = await commitMarked(target, { groupId, guard }, changes, call);
+    if (outcomes.includes('changed')) throw control.overtaken();
+    return outcomes.every((outcome) => outcome === 'stored') ? [] : [groupId];
+  });
+  return unset.flat();
 }
 
 /** Returns the name of the topic that has the tails, also those of an earlier attempt; empty if there are none. */
 async function save(
-  { target, note }: Runner,
-  { copy, tails, acceptsLoss }: { copy: ConfiguredTopic; tails: readonly Tail[]; acceptsLoss: boolean },
+  { target, note, move, saved: listed }: Work,
+  { copy, tails }: { copy: ConfiguredTopic; tails: readonly Tail[] },
   call: Call,
 ): Promise<string> {
-  const point = FailoverPoint.create({
-    topic: copy.name,
-    topicId: copy.topicId,
-    sourceTopicId: inSource(copy).topicId,
-  });
-  const find = async () => present((await listSavedTopics(target, [point], call)).get(copy.name), 'the saved topics');
+  const { unfinished, nextName } = present(listed.get(copy.name), 'the saved topics');
+  const saved = { unfinished: unfinished.at(-1), nextName };
+  if (tails.length === 0) return saved.unfinished?.name ?? '';
   try {
-    const { unfinished, nextName } = await find();
-    if (tails.length === 0) return unfinished.at(-1)?.name ?? '';
-    const saved = { unfinished: unfinished.at(-1), nextName };
-    await saveTails(target, { original: { ...copy, point }, tails, saved }, call);
-    const { name: topic, topicId } = present((await find()).unfinished.at(-1), 'the saved topic');
+    const original = { ...copy, point: pointOf(copy) };
+    const { name: topic, topicId } = present(
+      await saveTails(target, { original, tails, saved }, call),
+      'the saved topic',
+    );
     await mapConcurrently(tails, ({ at }) => abortUndecided(target, { ...at, topic, topicId }, call));
     return topic;
   } catch (error) {
     const failure = failureOf(error, call.signal);
     const what = `the records beyond the consistent point are not saved (${failure.message})`;
-    if (!acceptsLoss) throw new MoldauError(failure.code, `${what}; --accept-loss drops them`, { cause: failure });
+    if (!move.acceptsLoss) throw new MoldauError(failure.code, `${what}; --accept-loss drops them`, { cause: failure });
     note(`topic ${copy.name}: ${what}`);
     return '';
   }

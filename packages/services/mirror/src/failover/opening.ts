@@ -1,21 +1,23 @@
 /** The second half of a failover, after it is decided: makes the copies writable. It can be repeated from any point. */
 import { present } from '@moldau/base';
 import { MoldauError } from '@moldau/client';
-import { partitionKey } from '@moldau/client/parts';
+import { partitionKey, partsOf } from '@moldau/client/parts';
 import { matchesPattern, movesAll } from '@moldau/metadata';
-import type { FailoverPoint, MirrorLink } from '@moldau/proto';
+import type { FailoverPoint, MirroredResult, MirrorLink, MirrorMove } from '@moldau/proto';
 import { type Call, failureOf, mapConcurrently, withDeadline } from '../cluster/call.ts';
 import { selectsTopic } from '../cluster/link-scope.ts';
-import { inSource, listCopies, type Topic } from '../cluster/topics.ts';
+import type { CopyPartition } from '../cluster/mirror-calls.ts';
+import { type ConfiguredTopic, inSource, listCopies, type Topic } from '../cluster/topics.ts';
 import { type RecoveryPoint, recoveryPoints, wholeTopics } from '../compare/recovery-points.ts';
 import { type PartitionStatus, reportedPartitions } from '../compare/reported-partitions.ts';
 import { restoreOldCopies } from '../history/old-copies.ts';
 import { decidedLink } from '../link/adoption.ts';
 import { checkGuard } from '../link/mirror-control.ts';
 import { type Runner, topicFilter } from '../link/move.ts';
+import { readPoint } from '../point/point-calls.ts';
 import { noteUncopiedSchemas, reserveSchemaIds } from '../sync/schemas/schema-ids.ts';
 import { STATE_SYNCS } from '../sync/state-syncs.ts';
-import { CutBack, closeSaved, NOT_CUT } from './cut-back.ts';
+import { CutBack, closeSaved, NOT_CUT, type Outcome } from './cut-back.ts';
 import { finalEnds, promoteTopic, stopTopics } from './promotion.ts';
 import { informSource } from './source-record.ts';
 import { announceTakeover } from './takeover.ts';
@@ -63,24 +65,21 @@ export async function openCopies(runner: Runner, isCompared: boolean, unguarded:
   const failures: string[] = [];
   const aborted = new Map<string, number>();
   const found: FailoverPoint[] = [];
+  const described = new Map<string, MirroredResult[]>();
+  const still = await eachTopic(copies, { failures, call }, async (copy) =>
+    described.set(copy.name, await finalEnds(target, copy, call)),
+  );
   // Until its leader has stopped, a partition can still get its first mark and a transaction.
-  const still = move.isForced
-    ? await eachTopic(copies, { failures, call }, (copy) => finalEnds(target, copy, call))
-    : copies;
-  const cutBack = move.isForced ? await CutBack.open(runner, call) : undefined;
+  const settle = await settler(runner, { move, copies: still.filter(({ topicId }) => !pointed.has(topicId)) }, call);
   const stopped = await eachTopic(still, { failures, call }, async (copy) => {
-    let cut = NOT_CUT;
-    if (!pointed.has(copy.topicId)) {
-      await restoreOldCopies({ ...runner, acceptsLoss: move.acceptsLoss }, copy, call);
-      cut = (await cutBack?.apply(runner, move, copy, call)) ?? cut;
-    }
-    const ends = await finalEnds(target, copy, call);
+    const before = { ends: present(described.get(copy.name), 'the ends of a copy'), outcome: NOT_CUT };
+    const { ends, outcome } = pointed.has(copy.topicId) ? before : await settle(copy, before.ends);
     const { name: topic, topicId } = copy;
     for (const [partition, end] of ends.entries())
       if (!pointed.has(topicId) || end.openTransactions > 0)
         aborted.set(partitionKey({ topic, partition }), end.openTransactions);
     const endOffsets = ends.map((it) => it.endOffset);
-    found.push({ topic, topicId, sourceTopicId: inSource(copy).topicId, endOffsets, ...cut });
+    found.push({ topic, topicId, sourceTopicId: inSource(copy).topicId, endOffsets, ...outcome });
   });
   points = mergedPoints(points, found);
   // The point of an open topic cannot be found again, and a late write of the link may erase it there.
@@ -106,6 +105,33 @@ export async function openCopies(runner: Runner, isCompared: boolean, unguarded:
   if (isWhole) await finishTakeover(runner, call);
   await control.proceed('opened', call);
   return recovery;
+}
+
+type Settle = (
+  copy: ConfiguredTopic,
+  ends: readonly MirroredResult[],
+) => Promise<{ readonly ends: readonly MirroredResult[]; readonly outcome: Outcome }>;
+
+/** Returns the function that gives one of these stopped copies the records with which it opens. */
+async function settler(
+  runner: Runner,
+  of: { readonly move: MirrorMove; readonly copies: readonly ConfiguredTopic[] },
+  call: Call,
+): Promise<Settle> {
+  const { target, store, name } = runner;
+  const point = await readPoint(target, store.link(name), call);
+  const cutBack = of.move.isForced ? CutBack.of(point, runner) : undefined;
+  const cut = await cutBack?.prepare(runner, of, call);
+  const markedIds = new Set(of.move.isForced ? [] : point.marks.map(({ topicId }) => topicId));
+  const nowMs = Math.floor(partsOf(target).ports.clock.wallMs());
+  const keptEnd = cutBack && ((at: CopyPartition, copy: MirroredResult) => cutBack.endOf(target, at, copy, call));
+  return async (copy, stoppedEnds) => {
+    const restored = await restoreOldCopies({ ...runner, acceptsLoss: of.move.acceptsLoss, keptEnd }, copy, call);
+    const ends = restored.length === 0 ? stoppedEnds : await finalEnds(target, copy, call);
+    if (cut === undefined) return { ends, outcome: { ...NOT_CUT, markedMs: markedIds.has(copy.topicId) ? nowMs : 0 } };
+    const { outcome, isCut } = await cut({ copy, ends, restored });
+    return { ends: isCut ? await finalEnds(target, copy, call) : ends, outcome };
+  };
 }
 
 async function storeDecided({ control, target, store }: Runner, link: MirrorLink, call: Call): Promise<void> {

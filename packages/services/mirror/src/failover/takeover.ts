@@ -7,6 +7,7 @@ import { MIRRORS_TOPIC } from '@moldau/metadata';
 import { AlterConfigsRequest, ApiService, ConfigChange, type MirrorLink } from '@moldau/proto';
 import { FAILOVER_POINT_CONFIG, TAKEOVERS_CONFIG, takeoverText, takeoverValue } from '@moldau/settings';
 import type { Call } from '../cluster/call.ts';
+import { agreedPoints } from '../cluster/link-scope.ts';
 import { someNames } from '../cluster/some-names.ts';
 import { listTopics, setConfigs } from '../cluster/topics.ts';
 import type { LinkStore } from '../link/link-store.ts';
@@ -57,8 +58,9 @@ async function takeoversBefore(
 }
 
 async function storePoints({ target, note }: Announcement, link: MirrorLink, call: Call): Promise<void> {
-  const { sourceClusterId: clusterId, failoverPoints } = link;
-  const ends = new Map(failoverPoints.map(({ topicId, endOffsets }) => [topicId, endOffsets]));
+  const { sourceClusterId: clusterId } = link;
+  // Beyond a divergence, the position of a client may stand for other records than the copy has.
+  const ends = new Map(agreedPoints(link).map(({ topicId, endOffsets }) => [topicId, endOffsets]));
   const topics = (await listTopics(target, call)).topics.flatMap((topic) => {
     const numbers = ends.get(topic.topicId);
     if (numbers === undefined) return [];

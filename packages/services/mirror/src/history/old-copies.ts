@@ -1,9 +1,9 @@
 /** What becomes of the saved copy of a partition that is copied anew. All functions throw MoldauError. */
 
-import { NO_ERROR } from '@moldau/base';
+import { NO_ERROR, type Offset } from '@moldau/base';
 import { MoldauError } from '@moldau/client';
 import { errorFromWire, partsOf, unlessError } from '@moldau/client/parts';
-import { ApiService, type SavedPartition } from '@moldau/proto';
+import { ApiService, type MirroredResult, type SavedPartition } from '@moldau/proto';
 import { BatchReader } from '../cluster/batch-reader.ts';
 import { type Call, type Clusters, mapConcurrently } from '../cluster/call.ts';
 import { type CopyPartition, describeInState, truncateMirrored } from '../cluster/mirror-calls.ts';
@@ -16,9 +16,13 @@ import { judgePassed } from './passed-start.ts';
 import { lowerPositions, type RepairContext, savePartitions } from './repair.ts';
 import { copyTail } from './saved-topics.ts';
 
-/** Notes which new copies are whole, and deletes each saved topic that has only old copies of such partitions. */
+/**
+ * Notes which new copies are whole, and deletes each saved topic that has only old copies of such partitions.
+ *
+ * @param context with `markedEnd`, only the records before the consistent point count
+ */
 export async function releaseOldCopies(
-  context: Clusters & RepairContext,
+  context: Clusters & RepairContext & { readonly markedEnd?: (at: CopyPartition) => Offset },
   topic: ConfiguredTopic,
   call: Call,
 ): Promise<void> {
@@ -29,8 +33,8 @@ export async function releaseOldCopies(
     const found = await mapConcurrently(emptied, async (old) => {
       const subject = { topic, at: partitionOf(topic, old) };
       const { copy, sourceRange } = await describeSides(context, subject, call);
-      const isWhole =
-        copy.state === 'mirroring' && (!isPartial(old, copy.endOffset) || copy.endOffset === sourceRange.end);
+      const end = Math.min(copy.endOffset, context.markedEnd?.(subject.at) ?? Infinity);
+      const isWhole = copy.state === 'mirroring' && (!isPartial(old, end) || end === sourceRange.end);
       if (!isWhole) return [];
       // The source may have lost records since they were saved.
       const isObsolete = old.isTemporary && (await isStillInSource(context, topic, old, call));
@@ -44,22 +48,32 @@ export async function releaseOldCopies(
   }
 }
 
+interface Restorer extends RepairContext {
+  readonly acceptsLoss?: boolean | undefined;
+  readonly note: (text: string) => void;
+  /** Returns where the failover will cut a copy. Default: at its end. */
+  readonly keptEnd?: ((at: CopyPartition, copy: MirroredResult) => Promise<Offset>) | undefined;
+}
+
 /**
  * In a failover, replaces each partial copy of a stopped topic with the old one. That has all keys as of an earlier time,
  * while a part of a compacted log lacks every key that was written again later.
+ *
+ * @returns the old copies of the partial ones
  */
 export async function restoreOldCopies(
-  context: RepairContext & { readonly acceptsLoss?: boolean | undefined; readonly note: (text: string) => void },
+  context: Restorer,
   topic: ConfiguredTopic,
   call: Call,
-): Promise<void> {
+): Promise<SavedPartition[]> {
   const { target, name, store, note } = context;
   const described = await mapConcurrently([...oldCopies(context, topic).values()], async (old) => {
     const at = partitionOf(topic, old);
-    return { old, at, copy: await describeInState(target, at, 'stopped', call) };
+    const copy = await describeInState(target, at, 'stopped', call);
+    return { old, at, copy, end: (await context.keptEnd?.(at, copy)) ?? copy.endOffset };
   });
-  const partial = described.filter(({ old, copy }) => isPartial(old, copy.endOffset));
-  if (partial.length === 0) return;
+  const partial = described.filter(({ old, end }) => isPartial(old, end));
+  if (partial.length === 0) return [];
   const existing = new Set((await listTopics(target, call)).topics.map(({ topicId }) => topicId));
   for (const { old } of partial.filter((each) => !existing.has(each.old.savedTopicId))) {
     const text = `partition ${old.partition} was being copied anew and lacks records of any age, and its old copy ${old.savedTopic} is deleted, or hidden from this user`;
@@ -97,6 +111,7 @@ export async function restoreOldCopies(
       `topic ${topic.name}: partition ${at.partition} was being copied anew, so it has its old copy again, from ${old.savedTopic}`,
     );
   });
+  return partial.map(({ old }) => ({ ...old, lacksValues: old.lacksValues || !existing.has(old.savedTopicId) }));
 }
 
 async function isStillInSource(

@@ -88,7 +88,7 @@ export async function lowerPositions(
   if (ends.size === 0) return;
   const endOffsets = partitionsOf(topic).map(({ partition }) => ends.get(partition) ?? Number.MAX_SAFE_INTEGER);
   const topics = [{ topicId: topic.topicId, endOffsets }];
-  for (const ofQueues of [false, true]) await claimPositions(target, { topics, ofQueues, isUpgrade: false }, call);
+  for (const ofQueues of [false, true]) await claimPositions(target, { topics, ofQueues }, call);
 }
 
 /** Saves the records that a repair of these partitions would remove. Returns where they are, by partition. */
@@ -157,6 +157,7 @@ function entryOf(found: Compared, to: Topic, savedMs: number): SavedPartition {
     isObsolete: false,
     purgeOffset: copy.purgeOffset,
     lossOffset: copy.lossOffset,
+    lacksValues: false,
   };
 }
 

@@ -95,7 +95,7 @@ export function needsDenial(point: FailoverPoint): boolean {
   return labelOf(point) !== point.topic;
 }
 
-/** Resolves when the saved topic has replicated the tails. It continues an earlier attempt. @throws MoldauError */
+/** Returns the saved topic once it has replicated the tails, if they have records. It continues an earlier attempt. @throws MoldauError */
 export async function saveTails(
   target: Client,
   job: {
@@ -104,12 +104,12 @@ export async function saveTails(
     readonly saved: { readonly unfinished: Topic | undefined; readonly nextName: string };
   },
   call: Call,
-): Promise<void> {
+): Promise<Topic | undefined> {
   const { original, saved } = job;
   const tails = job.tails.filter(({ startOffset, endOffset }) => startOffset < endOffset);
-  if (tails.length === 0) return;
-  const { name, topicId, partitionCount } =
-    saved.unfinished ?? (await createSavedTopic(target, original, { name: saved.nextName }, call));
+  if (tails.length === 0) return undefined;
+  const into = saved.unfinished ?? (await createSavedTopic(target, original, { name: saved.nextName }, call));
+  const { name, topicId, partitionCount } = into;
   if (partitionCount < original.partitionCount)
     await target.admin().createPartitions([{ name, partitions: original.partitionCount }], call);
   const isDenied = needsDenial(original.point);
@@ -119,6 +119,7 @@ export async function saveTails(
   }
   try {
     await mapConcurrently(tails, (tail) => copyTail(target, tail, { ...tail.at, topic: name, topicId }, call));
+    return into;
   } catch (error) {
     if (!(isDenied && hasCode(error, 'TOPIC_AUTHORIZATION_FAILED'))) throw error;
     const message = `topic ${original.name} keeps its records, because only super users may read ${name}, which is to save them: run the command as a super user`;

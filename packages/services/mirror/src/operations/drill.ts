@@ -11,6 +11,7 @@ import { CutBack, NOT_CUT } from '../failover/cut-back.ts';
 import { finalEnds, promoteTopic, stopTopics } from '../failover/promotion.ts';
 import { LinkStore } from '../link/link-store.ts';
 import { overtakenError } from '../link/mirror-control.ts';
+import { readPoint } from '../point/point-calls.ts';
 import { copyConfigs } from '../sync/topics/topic-plan.ts';
 import { statusOf } from './status.ts';
 
@@ -62,7 +63,7 @@ export async function drill(
     throw new MoldauError('POLICY_VIOLATION', message);
   }
   const endOf = (at: CopyPartition): MirroredResult => present(ends.get(partitionKey(at)), 'the end of a copy');
-  const cutBack = await CutBack.open({ target, store, name }, call);
+  const cutBack = CutBack.of(await readPoint(target, link, call), { store, name });
   const points = await recoveryPoints(
     clusters,
     {
@@ -74,7 +75,7 @@ export async function drill(
           partitionsOf(copy),
           async (at) => (await cutBack?.endOf(target, at, endOf(at), call)) ?? endOf(at).endOffset,
         ),
-        ...(cutBack?.outcomeOf(copy, '') ?? NOT_CUT),
+        ...(cutBack?.outcomeOf({ copy, ends: partitionsOf(copy).map(endOf) }) ?? NOT_CUT),
       })),
       reported,
       stored: { name, store },

@@ -1,11 +1,13 @@
 import { present } from '@moldau/base';
 import { type Client, MoldauError } from '@moldau/client';
-import { delay, partitionKey, partsOf } from '@moldau/client/parts';
+import { delay, partsOf } from '@moldau/client/parts';
 import { type FailoverPoint, type MirrorLink, MirrorProgress } from '@moldau/proto';
 import { type Call, type Clusters, mapConcurrently } from '../cluster/call.ts';
+import { agreedPoints } from '../cluster/link-scope.ts';
 import { describeMirrored, truncateMirrored } from '../cluster/mirror-calls.ts';
 import { configOf, isCompacted, partitionsOf, setConfigs, sourceTopics, targetTopics } from '../cluster/topics.ts';
 import { saveOldCopies } from '../failback/emptied-partitions.ts';
+import { storeFirstPoint } from '../failback/first-point.ts';
 import { handledTailWarnings } from '../failback/handled-tails.ts';
 import { removalWarnings } from '../failback/removals.ts';
 import { survey } from '../failback/survey.ts';
@@ -156,6 +158,7 @@ export async function failBack(
       await store.putProgress(link.name, reversedProgress(oldStore.progress(link.name), topics), call);
       const reversal = { link, store, oldStore, points: await cutPoints(of, topics, call) };
       for (const sync of STATE_SYNCS) await sync.reverse?.(clusters, reversal, call);
+      await storeFirstPoint(target, { link, points: oldStore.link(link.name).failoverPoints, copies: topics }, call);
       await store.putLink(link, call);
       // Soon, or a producer could create a new topic of the source as an ordinary one. The copier repeats and reports what fails.
       await applyTopicPlan(
@@ -171,15 +174,6 @@ export async function failBack(
   onSaved?.(saved);
   await stopTopics(target, saves, call);
   return saved;
-}
-
-/** Returns the failover points, lowered to where the failover has found that the clusters differ. */
-function agreedPoints({ failoverPoints, divergences }: MirrorLink): FailoverPoint[] {
-  const offsets = new Map(divergences.map((each) => [partitionKey(each), each.offset]));
-  return failoverPoints.map((point) => ({
-    ...point,
-    endOffsets: point.endOffsets.map((end, partition) => offsets.get(partitionKey({ ...point, partition })) ?? end),
-  }));
 }
 
 /** Tells the new copiers since when the topics lack records. They compare that with `delete.retention.ms`. */

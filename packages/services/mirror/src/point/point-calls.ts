@@ -1,7 +1,7 @@
 /** The calls about cuts and consistent points. All throw MoldauError. */
 import { present } from '@moldau/base';
 import type { Client } from '@moldau/client';
-import { askMetadata, errorFromCall, partsOf, unlessError } from '@moldau/client/parts';
+import { askMetadata, errorFromCall, MIRROR_GUARD, partsOf, unlessError } from '@moldau/client/parts';
 import {
   AlterMirrorPointRequest,
   type AlterMirrorPointResponse,
@@ -30,7 +30,7 @@ export function alterPoint(
   change: Partial<Pick<AlterMirrorPointRequest, 'firstMarks' | 'next'>>,
   call: Call,
 ): Promise<AlterMirrorPointResponse> {
-  const request = AlterMirrorPointRequest.create({ name, peerClusterId, ...change });
+  const request = AlterMirrorPointRequest.create({ name, peerClusterId, ...change, guard: call[MIRROR_GUARD] });
   return partsOf(target).calls.any(
     (channel, limits) => channel.call(MirrorApiService.alterMirrorPoint, request, limits),
     call,

@@ -1,13 +1,23 @@
-import { bytesEqual, getOrCreate, type Offset } from '@moldau/base';
+import { bytesEqual, getOrCreate } from '@moldau/base';
 import { MoldauError } from '@moldau/client';
 import { abortable, delay, partsOf, unlessError } from '@moldau/client/parts';
 import { markKey } from '@moldau/metadata';
 import { type MirrorLink, NextPoint, type PointMark } from '@moldau/proto';
 import { type Call, type Clusters, failureOf } from '../cluster/call.ts';
 import { endOffsets } from '../cluster/end-offsets.ts';
-import { type ConfiguredTopic, inSource } from '../cluster/topics.ts';
+import { Failures } from '../cluster/failures.ts';
+import { type ConfiguredTopic, inSource, isCompacted } from '../cluster/topics.ts';
 import { alterPoint, CutSource, givesCuts, readPoint } from './point-calls.ts';
-import { type AskedCut, type Copies, compactedPast, contentOf, isReached, neededEnds, thinned } from './point-plan.ts';
+import {
+  type AskedCut,
+  type Copies,
+  compactedPast,
+  contentOf,
+  idsOf,
+  isReached,
+  neededEnds,
+  thinned,
+} from './point-plan.ts';
 import { takeCut } from './take-cut.ts';
 
 /** A mirror without marks looks this often whether another copier has set some, or whether the clusters allow them now. */
@@ -24,6 +34,8 @@ export interface KeptTopics extends Pick<Copies, 'isLeftOut'> {
   readonly followed: () => readonly ConfiguredTopic[];
   /** Resolves when the schemas that the source has now are imported. A registry's topic is part of the cut instead. */
   readonly importSchemas: () => Promise<void>;
+  /** The copies that wait for a repair. They keep their marks, since it may remove what lies beyond. */
+  readonly broken: () => readonly ConfiguredTopic[];
 }
 
 interface KnownPoint {
@@ -56,7 +68,7 @@ export class PointKeeper {
   #changed = Promise.withResolvers<void>();
   #sourceGivesCuts = false;
   #unsupportedUntilMs = -Infinity;
-  readonly #failures = new Map<string, { readonly sinceMs: number; readonly error: MoldauError }>();
+  readonly #failures: Readonly<Record<'take' | 'advance', Failures>>;
 
   constructor(clusters: Clusters, link: MirrorLink, topics: KeptTopics, call: Call) {
     this.#clusters = clusters;
@@ -64,9 +76,11 @@ export class PointKeeper {
     this.#topics = topics;
     this.#call = call;
     this.#cuts = new CutSource(clusters.source, link);
+    const { clock } = partsOf(clusters.target).ports;
+    this.#failures = { take: new Failures(clock, PROBLEM_AFTER_MS), advance: new Failures(clock, PROBLEM_AFTER_MS) };
   }
 
-  /** Comes before a batch of a transaction is appended at the mark's end. Readers then wait there for the next point. */
+  /** Comes before a batch of a transaction is appended beyond the mark. Readers then wait there for the next point. */
   async mark(mark: PointMark): Promise<void> {
     if (this.#point?.marks.has(markKey(mark)) || this.#nowMs < this.#unsupportedUntilMs) return;
     const { source, target } = this.#clusters;
@@ -78,9 +92,10 @@ export class PointKeeper {
     else if (this.#point !== undefined) getOrCreate(this.#point.marks, markKey(mark), () => mark);
   }
 
-  /** Returns how far a copy may follow its source's deletions. The groups of the point may not have read the later records. */
-  startLimit(at: Pick<PointMark, 'topicId' | 'partition'>): Offset {
-    return this.#point === undefined ? 0 : (this.#point.marks.get(markKey(at))?.startOffset ?? Infinity);
+  /** Returns the offsets of a copy at the point. It deletes no further, since the groups of the point may need the records. */
+  limits(at: Pick<PointMark, 'topicId' | 'partition'>): Pick<PointMark, 'startOffset' | 'endOffset'> {
+    const offset = this.#point === undefined ? 0 : Infinity;
+    return this.#point?.marks.get(markKey(at)) ?? { startOffset: offset, endOffset: offset };
   }
 
   /** Resolves when the point has all that the source has now. A position that is copied then is not ahead of its results. */
@@ -92,11 +107,11 @@ export class PointKeeper {
 
   /** Asks the source for the next cut. */
   take(): Promise<void> {
-    return this.#unlessPassing('take', async () => {
+    return this.#unlessPassing(this.#failures.take, async () => {
       const isOld = this.#point?.marks.size === 0 && this.#nowMs - this.#point.knownMs >= LOOK_AGAIN_MS;
       const { marks } = this.#point === undefined || isOld ? await this.#read() : this.#point;
       if (marks.size === 0) return true;
-      const markedIds = new Set(marks.values().map(({ topicId }) => topicId));
+      const markedIds = idsOf([...marks.values()]);
       const copies = this.#topics.followed();
       const marked = copies.filter(({ topicId }) => markedIds.has(topicId));
       const asker = { ...this.#clusters, link: this.#link, cuts: this.#cuts, copies, marked };
@@ -110,7 +125,7 @@ export class PointKeeper {
 
   /** Stores the newest cut that the copies have reached. */
   advance(): Promise<void> {
-    return this.#unlessPassing('advance', async () => {
+    return this.#unlessPassing(this.#failures.advance, async () => {
       const [point, newest] = [this.#point, this.#waiting.at(-1)];
       if (point === undefined || newest === undefined) return point?.marks.size === 0;
       const followed = new Map(this.#topics.followed().map((copy) => [inSource(copy).topicId, copy]));
@@ -127,10 +142,8 @@ export class PointKeeper {
   }
 
   async #store(point: KnownPoint, cut: AskedCut, copies: Copies): Promise<void> {
-    const followedIds = new Set(copies.followed.values().map(({ topicId }) => topicId)).difference(
-      new Set(cut.orphanIds),
-    );
-    const released = new Set(point.marks.values().map(({ topicId }) => topicId)).difference(followedIds);
+    const kept = idsOf([...copies.followed.values(), ...this.#topics.broken()]).difference(new Set(cut.orphanIds));
+    const released = idsOf([...point.marks.values()]).difference(kept);
     const fields = { ...contentOf(cut, copies), releasedTopicIds: [...released] };
     const content = NextPoint.encode(NextPoint.create(fields));
     if (!bytesEqual(content, point.content)) {
@@ -154,7 +167,12 @@ export class PointKeeper {
   }
 
   async #checkCompaction(cut: AskedCut, { followed }: Copies): Promise<void> {
-    const topicIds = cut.topics.flatMap(({ topicId }) => (followed.has(topicId) ? topicId : []));
+    const topicIds = cut.topics.flatMap(({ topicId, partitions }) => {
+      const copy = followed.get(topicId);
+      // The copy gets a new cleanup.policy some seconds late.
+      return copy && (isCompacted(copy) || partitions.some((it) => it.compactedOffset > 0)) ? topicId : [];
+    });
+    if (topicIds.length === 0) return;
     const later = await this.#cuts.ask(
       { scope: undefined, topicIds, isCheck: true },
       { ...this.#call, timeoutMs: CUT_MS },
@@ -180,19 +198,19 @@ export class PointKeeper {
   }
 
   /** @param work returns false if it could not try, so that its last failure still stands */
-  async #unlessPassing(task: string, work: () => Promise<boolean>): Promise<void> {
+  async #unlessPassing(failures: Failures, work: () => Promise<boolean>): Promise<void> {
     const { logger, timers } = partsOf(this.#clusters.target).ports;
     try {
-      if (await work()) this.#failures.delete(task);
+      if (await work()) failures.end();
     } catch (thrown) {
       const error = failureOf(thrown, this.#call.signal);
       logger.debug('the consistent point does not advance', { reason: error.message });
-      this.#failures.set(task, { sinceMs: this.#failures.get(task)?.sinceMs ?? this.#nowMs, error });
+      failures.add(error);
     }
-    const failure = this.#failures.get(task);
-    if (failure === undefined || this.#nowMs - failure.sinceMs < PROBLEM_AFTER_MS) return;
+    const { lasting } = failures;
+    if (lasting === undefined) return;
     await delay(timers, BACKOFF_MS, this.#call.signal);
-    throw failure.error;
+    throw lasting;
   }
 
   get #nowMs(): number {

@@ -4,7 +4,7 @@ import { partitionKey } from '@moldau/client/parts';
 import { markKey } from '@moldau/metadata';
 import type { Cut, PointMark, PointPosition } from '@moldau/proto';
 import { type BatchHeader, isProducerReset, isTransactional } from '@moldau/records';
-import type { Topic } from '../cluster/topics.ts';
+import type { ConfiguredTopic, Topic } from '../cluster/topics.ts';
 
 /** A cut with all that the copies must reach. Its topic ids are those of the source. */
 export interface AskedCut extends Cut {
@@ -20,7 +20,7 @@ export interface AskedCut extends Cut {
 /** The copies as a copier knows them. */
 export interface Copies {
   /** Those that it copies now, by the id of their original. */
-  readonly followed: ReadonlyMap<string, Topic>;
+  readonly followed: ReadonlyMap<string, ConfiguredTopic>;
   /** Whether nothing copies this topic until an operator acts, or it has moved. No point waits for it. */
   readonly isLeftOut: (topic: string) => boolean;
 }
@@ -30,12 +30,16 @@ export interface PointContent {
   readonly positions: readonly PointPosition[];
 }
 
+export function idsOf(items: readonly { readonly topicId: string }[]): Set<string> {
+  return new Set(items.map(({ topicId }) => topicId));
+}
+
 /** Returns the offsets that the copy of each topic must reach. */
 export function neededEnds({ topics, others, positions }: AskedCut): AskedCut['others'] {
   const read = new Map<string, Offset>();
   for (const position of positions)
     read.set(markKey(position), Math.max(read.get(markKey(position)) ?? 0, position.offset));
-  const inputIds = new Set(positions.map(({ topicId }) => topicId));
+  const inputIds = idsOf(positions);
   return [
     ...topics.map(({ name, topicId, partitions }) => ({
       name,

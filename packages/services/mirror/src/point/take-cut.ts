@@ -8,7 +8,7 @@ import { copiesGroup } from '../cluster/link-scope.ts';
 import { type ConfiguredTopic, inSource, listSource, partitionsOf, type Topic } from '../cluster/topics.ts';
 import { isSchemaTopic } from '../sync/schemas/schema-ids.ts';
 import type { CutSource } from './point-calls.ts';
-import type { AskedCut } from './point-plan.ts';
+import { type AskedCut, idsOf } from './point-plan.ts';
 
 interface Asker extends Pick<Clusters, 'source'> {
   readonly link: MirrorLink;
@@ -28,7 +28,7 @@ export async function takeCut(asker: Asker, call: Call): Promise<AskedCut> {
   const positions = cut.positions.filter(({ groupId }) => copiesGroup(link, groupId));
   const schemas = copies.filter(isSchemaTopic);
   const others = await withEnds(asker, await otherTopics(asker, { ...cut, positions }, schemas, call), call);
-  const shown = new Set([...cut.topics, ...others].map(({ topicId }) => topicId));
+  const shown = idsOf([...cut.topics, ...others]);
   const absent = [...marked, ...schemas].filter((copy) => !shown.has(inSource(copy).topicId));
   const orphanIds = await findOrphans(source, link, absent, call);
   const unread = absent.find(({ topicId }) => !orphanIds.has(topicId));
@@ -44,7 +44,6 @@ async function otherTopics(
   schemas: readonly ConfiguredTopic[],
   call: Call,
 ): Promise<Topic[]> {
-  const idsOf = (items: readonly { readonly topicId: string }[]): Set<string> => new Set(items.map((it) => it.topicId));
   const ids = idsOf([...positions, ...schemas.map(inSource)]).difference(idsOf(topics));
   const known = copies.map(inSource);
   const listed = ids.isSubsetOf(idsOf(known)) ? known : (await listSource(source, link, call)).topics;

@@ -1,7 +1,16 @@
 import { randomInteger } from '@moldau/base';
 import { sampled } from '@moldau/sim-host/test-tier';
 import { expect, test } from 'vitest';
-import { createLink, drill, failBack, findSplits, planFailback } from '../../src/index.ts';
+import {
+  createLink,
+  drill,
+  failBack,
+  findSplits,
+  planFailback,
+  type RecoveryPoint,
+  repairCopies,
+} from '../../src/index.ts';
+import { offsetsOf } from '../../src/sync/groups/group-commits.ts';
 import { BANK_TOPICS, Bank, committedIn, PARTITIONS } from './bank.ts';
 import { COMPACTED } from './ledger.ts';
 import { CALL, LINK, MirrorWorld, Site } from './mirror-world.ts';
@@ -110,16 +119,109 @@ test('consistent point: what is copied beyond it is hidden, saved and reported, 
     await west.send('a', ['own']);
     expect((await west.read('a')).at(-1)).toMatch(/own/);
 
-    const back = world.clusters(west, east);
-    const saved = await failBack(
-      back,
-      await planFailback(back, { name: LINK, sourceAddresses: west.kafka, sourceProfile: '' }, CALL),
-      CALL,
-    );
-    expect(saved).toMatchObject([{ records: 1 }, { records: 1 }]);
+    expect(await reverse(world, west, east)).toMatchObject([{ records: 1 }, { records: 1 }]);
     world.copier('back', west, east);
     await world.until('the old source follows', async () => String(await east.read('a')).endsWith('own'));
   }));
+
+async function reverse(world: MirrorWorld, from: Site, to: Site) {
+  const back = world.clusters(from, to);
+  const wanted = { name: LINK, sourceAddresses: from.kafka, sourceProfile: '' };
+  return await failBack(back, await planFailback(back, wanted, CALL), CALL);
+}
+
+/** Books the next input in one transaction, as a stream application does. */
+async function book(site: Site, value: string, offset: bigint): Promise<void> {
+  await site.send('plain', [value]);
+  await using producer = site.producer({ transactionalId: 'clerk' });
+  await using consumer = site.client.consumer({
+    group: 'clerk',
+    topics: ['plain'],
+    autoCommit: false,
+  });
+  await consumer[Symbol.asyncIterator]().next();
+  await producer.transaction(async (transaction) => {
+    for (const topic of ['a', 'b']) await transaction.send(topic, { key: 'k', value });
+    await transaction.commitOffsets(consumer, [{ topic: 'plain', partition: 0, offset, metadata: value }]);
+  });
+}
+
+const LATE_COMPACTION = { 'cleanup.policy': 'compact', 'min.compaction.lag.ms': '600000' };
+
+test.each([
+  { isForced: true, configs: {} },
+  { isForced: false, configs: {} },
+  { isForced: true, configs: LATE_COMPACTION },
+])('consistent point: a failback begins with that of the failover, with %j', ({ isForced, configs }) =>
+  MirrorWorld.run({}, async (world) => {
+    const { east, west } = world;
+    const { copier } = await mirrored(world, configs);
+    await book(east, 'booked', 1n);
+    await world.sleep(3_000);
+    if (isForced) {
+      copier.kill();
+      await east.send('plain', ['unread']);
+      await book(east, 'lost', 3n);
+    }
+    await world.failOver(isForced);
+    await book(west, 'split', 2n);
+    await reverse(world, west, east);
+    await east.admin.alterConfigs([{ type: 'topic', name: 'b', setting: 'mirror.state', value: 'stopped' }]);
+    const back = world.copier('back', west, east);
+    await world.untilCopied('a');
+    await world.sleep(5_000);
+    back.kill();
+
+    const points = await world.failOver(true, { from: west, to: east });
+    for (const topic of ['a', 'b']) expect(await east.read(topic)).toEqual(['0 first', '2 booked']);
+    expect(await offsetsOf(east.client, 'clerk', CALL)).toMatchObject([{ offset: 1n, metadata: 'booked' }]);
+    expect(points[0]?.consistentMs).toBeGreaterThan(0);
+    // The second failover has noted the offsets again, although its point has none.
+    await reverse(world, east, west);
+    expect(await offsetsOf(west.client, 'clerk', CALL)).toMatchObject([{ offset: 1n, metadata: 'booked' }]);
+  }),
+);
+
+const OFF_POINT: Record<string, (world: MirrorWorld) => Promise<RecoveryPoint[]>> = {
+  'a: partition 0 lacks records': async (world) => {
+    const { copier, commit } = await mirrored(world);
+    await world.west.admin.alterConfigs([{ type: 'topic', name: 'b', setting: 'mirror.state', value: 'stopped' }]);
+    copier.kill();
+    await commit('second');
+    await world.sleep(500);
+    await world.east.admin.deleteRecords([{ topic: 'a', partition: 0, before: 4n }]);
+    copier.start();
+    await world.untilCopied('a');
+    return await world.failOver(true);
+  },
+  'plain: group clerk is used in this cluster': async (world) => {
+    await mirrored(world);
+    await book(world.east, 'booked', 1n);
+    await world.sleep(3_000);
+    await world.west.admin.alterGroupOffsets('clerk', [{ topic: 'plain', partition: 0, offset: 0n }]);
+    return await world.failOver(true);
+  },
+  // The old source compacts the value of the point away, and nothing copies that of the new one.
+  'b: partition 0 lacks records': async (world) => {
+    const { east, west } = world;
+    const { copier, commit } = await mirrored(world, COMPACTED);
+    copier.kill();
+    for (const value of ['second', 'third', 'fourth']) await world.sleep(1_500).then(() => commit(value, ['b']));
+    await world.until('it is compacted', async () => !(await east.read('b')).includes('0 first'));
+    await world.failOver(true);
+    await reverse(world, west, east);
+    return await world.failOver(true, { from: west, to: east });
+  },
+};
+
+test.each(Object.entries(OFF_POINT))('consistent point: it is not claimed with %s', (why, story) =>
+  MirrorWorld.run({}, async (world) => {
+    const points = await story(world);
+    expect(points.filter((it) => it.consistentMs !== undefined)).toEqual([]);
+    const reasons = points.flatMap(({ topic, offPoint }) => (offPoint ? `${topic}: ${offPoint}` : []));
+    expect(reasons).toEqual([expect.stringContaining(why)]);
+  }),
+);
 
 test('consistent point: records before the next transaction stay', () =>
   MirrorWorld.run({}, async (world) => {
@@ -135,19 +237,41 @@ test('consistent point: records before the next transaction stay', () =>
     expect(await world.west.read('__failback.1.a')).toEqual(['3 second', '5 after']);
   }));
 
+/** Returns the end of a chain, which has copied what the middle has beyond its point. */
+async function chained(world: MirrorWorld): Promise<Site> {
+  const { west } = world;
+  const north = new Site(world, 'north', {});
+  const { stall } = await mirrored(world);
+  const link = { name: LINK, sourceAddresses: west.kafka, sourceProfile: '', topics: ['*'], groups: [] };
+  await createLink(world.clusters(west, north), { ...link, copiesAcls: false, bytesPerSecondMax: 0 }, CALL);
+  world.copier('copier-north', west, north);
+  await stall();
+  await world.sleep(2_000);
+  expect(await north.range('a')).toEqual([0, 4]);
+  return north;
+}
+
 test('consistent point: the end of a chain gets that of the middle', () =>
   MirrorWorld.run({}, async (world) => {
-    const { west } = world;
-    const north = new Site(world, 'north', {});
-    const { stall } = await mirrored(world);
-    const link = { name: LINK, sourceAddresses: west.kafka, sourceProfile: '', topics: ['*'], groups: [] };
-    await createLink(world.clusters(west, north), { ...link, copiesAcls: false, bytesPerSecondMax: 0 }, CALL);
-    world.copier('copier-north', west, north);
-    await stall();
-    await world.sleep(2_000);
-    expect(await north.range('a')).toEqual([0, 4]);
-    await world.failOver(true, { from: west, to: north, fences: false });
+    const north = await chained(world);
+    await world.failOver(true, { from: world.west, to: north, fences: false });
     expect([await north.read('a'), await north.read('b')]).toEqual([['0 first'], ['0 first']]);
+  }));
+
+test('consistent point: the end of a chain stops and names the repair if the middle cuts a tail', () =>
+  MirrorWorld.run({}, async (world) => {
+    const { west } = world;
+    const north = await chained(world);
+    await world.failOver(true);
+    await west.send('a', ['own', 'more', 'beyond']);
+    await world.until('the repair is named', async () =>
+      (await world.status(north)).problems.some(({ message }) => message.includes('mirror repair dr --topics a')),
+    );
+    await world.sleep(2_000);
+    expect(await north.read('a')).toEqual(['0 first']);
+    await repairCopies(world.clusters(west, north), { name: LINK, topics: ['a'] }, CALL);
+    await world.until('the copy follows', async () => String(await north.read('a')).endsWith('beyond'));
+    expect(await north.batches('a')).toEqual(await west.batches('a'));
   }));
 
 test('consistent point: a drill reports the ends of the point', () =>

@@ -1,5 +1,5 @@
 import { present } from '@moldau/base';
-import { string } from '@moldau/client';
+import { Client, string } from '@moldau/client';
 import { listOffsets, partsOf } from '@moldau/client/parts';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { Subscription } from '../../src/cluster/batch-reader.ts';
@@ -112,6 +112,19 @@ describe('a source that has lost records', () => {
       await expect(world.failOver(false)).rejects.toThrow(refusal);
     }),
   );
+
+  test('a client that follows a forced failover learns from which offset the copy has other records', () =>
+    MirrorWorld.run({ brokers: 2 }, async (world) => {
+      const { east, west } = world;
+      await diverged(world, {});
+      const client = new Client(world.ports, { bootstrap: east.grpc, standby: west.grpc });
+      const consumer = client.consumer({ assignments: [{ topic: 't', from: 'earliest' }], value: string() });
+      const loop = consumer[Symbol.asyncIterator]();
+      for (const value of ['1', '2']) expect((await loop.next()).value?.value).toBe(value);
+      await world.failOver(true);
+      await world.sleep(3_000);
+      await expect(loop.next()).rejects.toMatchObject({ code: 'LOG_TRUNCATED', divergentOffset: 1n });
+    }));
 
   test('equal ends deceive no check, failover or failback, though no copier has noticed', () =>
     MirrorWorld.run({ brokers: 2 }, async (world) => {

@@ -46,6 +46,7 @@ export async function describeMirrored(
     openTransactions,
     purgeOffset: log.purgeOffset,
     lossOffset: log.lineage.lossOffset,
+    supersedingEnd: Math.max(log.lineage.supersedingEnd, partition.history.manifest?.wholeFrom ?? 0),
     lastBatch: await inTime(context, partition, headerBefore(context, partition, endOffset)),
   };
 }

@@ -1,7 +1,7 @@
 /** The broker's side of the groups and queues of a mirror (docs/reference/mirrors.md#groups-and-queues). */
 import { checkCount, enforce, type Offset, outcomeNumber, RequestError } from '@moldau/base';
 import { type Coordinators, claimOffsets, coordinatorKey, decodeKeptState, sharedEnd } from '@moldau/coordinators';
-import { closedGroups, isLatePosition, topicById } from '@moldau/metadata';
+import { closedGroups, isLatePosition, positionKey, topicById } from '@moldau/metadata';
 import {
   type ActiveGroup,
   type ClaimPositionsRequest,
@@ -138,18 +138,21 @@ export async function mirrorQueue(
 export async function claimPositions(
   context: PositionsContext,
   access: Access,
-  { topics, ofQueues, isUpgrade }: ClaimPositionsRequest,
+  { topics, ofQueues, isUpgrade, positions }: ClaimPositionsRequest,
 ): Promise<ClaimPositionsResponse> {
   checkWriter(access, topics);
-  if ((ofQueues && isUpgrade) || topics.some(({ endOffsets }) => endOffsets.some((end) => end < 0)))
-    throw new RequestError('INVALID_REQUEST', 'an end offset is negative, or the request upgrades queues');
+  checkCount(positions.length, ITEMS_MAX, 'positions');
+  const offsets = [...topics.flatMap(({ endOffsets }) => endOffsets), ...positions.map(({ offset }) => offset)];
+  if ((ofQueues && isUpgrade) || offsets.some((offset) => offset < 0))
+    throw new RequestError('INVALID_REQUEST', 'an offset is negative, or the request upgrades queues');
   const { groups, shareStates } = context.coordinators;
   const { coverage } = (ofQueues ? shareStates : groups).shards;
   const image = context.requests.image();
   const named = new Map(topics.map((topic) => [topicById(image, topic.topicId)?.name ?? '', topic]));
+  const claim = { topics: named, positions: new Map(positions.map((each) => [positionKey(each), each])), isUpgrade };
   const serving = [...groups.shards].filter(({ fault }) => fault === undefined);
   const errors = await Promise.all(
-    ofQueues ? shareStates.claim(topics) : serving.map((shard) => claimOffsets(shard, named, isUpgrade)),
+    ofQueues ? shareStates.claim(topics) : serving.map((shard) => claimOffsets(shard, claim)),
   );
   return { errorCode: outcomeNumber(errors.find((error) => error !== undefined)), coverage };
 }

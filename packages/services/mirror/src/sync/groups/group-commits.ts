@@ -60,6 +60,15 @@ export function isHiddenGroup(client: Client, groupId: string, call: Call): Prom
   );
 }
 
+/** Returns no change if the target has this offset with its metadata. */
+export function changeTo(
+  wanted: Omit<OffsetChange, 'before' | 'isDeleted'>,
+  before: StoredOffset | undefined,
+): OffsetChange[] {
+  const isSet = before?.offset === wanted.offset && before.metadata === wanted.metadata;
+  return isSet ? [] : [{ ...wanted, before, isDeleted: false }];
+}
+
 /** Commits with the mirror's mark, where the coordinator allows it. Returns the outcomes in the order of the changes. */
 export async function commitMarked(
   target: Client,

@@ -13,11 +13,19 @@ import { copiesGroup, unmoved } from '../../cluster/link-scope.ts';
 import { claimPositions } from '../../cluster/position-calls.ts';
 import { someNames } from '../../cluster/some-names.ts';
 import { listCopies, listSource, partitionsOf } from '../../cluster/topics.ts';
+import { positionsAtFailover } from '../../history/failover-positions.ts';
 import { markOffsets, removeGroupFence } from '../../old-formats/index.ts';
 import { positionGuard } from '../rounds/guarded-call.ts';
 import type { StateSync, SyncProblem, SyncRound } from '../state-sync.ts';
 import { AwaitedCommits } from './awaited-commits.ts';
-import { type CommitOutcome, commitMarked, type OffsetChange, offsetsOf, type StoredOffset } from './group-commits.ts';
+import {
+  type CommitOutcome,
+  changeTo,
+  commitMarked,
+  type OffsetChange,
+  offsetsOf,
+  type StoredOffset,
+} from './group-commits.ts';
 import { awaitStillness, type SourceActivity, sourceActivity } from './group-fence.ts';
 import { type GroupProblem, isLastRound, type Problem, syncProblems } from './group-problem.ts';
 import { awaitsCopy, claimedTopics, copiedEnds, type GroupTopic, groupTopics } from './group-topics.ts';
@@ -90,7 +98,9 @@ export const GROUP_SYNC: StateSync = {
 
   async reverse(clusters, { link, points, store, oldStore }, call) {
     await inheritKnown(KNOWN, { link, store, oldStore }, call);
-    await claimPositions(clusters.target, { topics: claimedTopics(points), ofQueues: false, isUpgrade: false }, call);
+    const topics = claimedTopics(points);
+    const [first = [], ...rest] = positionsAtFailover({ name: link.name, store: oldStore }, points);
+    for (const positions of [first, ...rest]) await claimPositions(clusters.target, { topics, positions }, call);
     await removeGroupFence(clusters.target, link, call);
   },
 };
@@ -232,8 +242,7 @@ function changesOf(
     const offset = each.offset < end ? each.offset : BigInt(end);
     const key = `${topic.sourceTopicId} ${each.partition} ${groupId}`;
     const metadata = awaitedCommits.metadataFor({ key, wanted: each, before, copiedEnd: end });
-    if (before?.offset === offset && before.metadata === metadata) return [];
-    return [{ ...each, topicId: topic.topicId, offset, metadata, before, isDeleted: false }];
+    return changeTo({ ...each, topicId: topic.topicId, offset, metadata }, before);
   });
 }
 
