@@ -7,7 +7,6 @@ import { expect, test } from 'vitest';
 
 const BROKERS = [1, 2, 3];
 const STEPS = 60;
-/** The first seed catches the planted bug `share-acknowledged-before-stored`, as about one seed in forty does. */
 const SEEDS = ['67', ...Array.from({ length: 20 }, (_, index) => `${index}`)];
 
 /** The time at which each record was confirmed as done; infinite while the response is missing, or if it was lost. */
@@ -154,3 +153,18 @@ test.each(sampled(SEEDS, 4))(
     await run(seed);
   },
 );
+
+test('share groups: an acknowledgement is not confirmed while it cannot be stored', async () => {
+  const world = new ShareWorld('unstored', { topicPartitions: 1, writeTimeoutMs: 1000 });
+  await world.openWith(3);
+  const member = new ShareMember(world, 'a');
+  await member.fetch({ maxWaitMs: 3000 });
+  const producer = world.producer(world.leader);
+  await producer.answer(producer.send(world.topicId, batchOf(['job'])));
+  expect(await member.fetch({ maxWaitMs: 3000 })).toMatchObject([{ offset: 0 }]);
+  for (const id of BROKERS) if (id !== world.leader) world.network.partition(`broker-${id}`, `broker-${world.leader}`);
+
+  const sent = member.sendAcknowledge([{ firstOffset: 0, lastOffset: 0, acknowledgeTypes: [ACCEPT] }]);
+  await world.run(500);
+  expect(member.client.take(shareAcknowledge, 2, sent), 'answered before it was stored').toBeUndefined();
+});

@@ -193,8 +193,8 @@ export const CATCHING_TESTS: readonly CatchingTest[] = [
   {
     bug: 'share-acknowledged-before-stored',
     file: 'cluster/queues/test/delivery/share-faults.slow.test.ts',
-    name: 'confirmed records stay done',
-    failure: /delivered again/,
+    name: 'not confirmed while it cannot be stored',
+    failure: /answered before it was stored/,
   },
   {
     bug: 'key-is-freed-before-its-end-is-stored',
