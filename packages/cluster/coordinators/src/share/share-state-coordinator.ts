@@ -9,7 +9,7 @@ import {
   type RpcHandler,
   unaryHandler,
 } from '@moldau/base';
-import { areFatesValid, lastRecoveryEpoch, shareStateWithin, topicById } from '@moldau/metadata';
+import { areFatesValid, lastRecoveryEpoch, positionKey, shareStateWithin, topicById } from '@moldau/metadata';
 import {
   type ClaimedTopic,
   KeptShareState,
@@ -17,6 +17,7 @@ import {
   type MirrorQueueRequest,
   type OpenShareStateRequest,
   OpenShareStateResponse,
+  type PointPosition,
   ShareCoordinationService,
   type ShareStateBatch,
   type ShareStateSummary,
@@ -159,8 +160,11 @@ export class ShareStateCoordinator {
     return key.partition === 0 && isRateWindow(window) ? await shard.replaceRate(key, window) : 'INVALID_REQUEST';
   }
 
-  /** Marks the loaded states in the topics as a mirror's, and cuts them at the ends. Returns the writes. */
-  claim(topics: readonly ClaimedTopic[]): Promise<ErrorCode | undefined>[] {
+  /** Marks the loaded states in the topics as a mirror's, and cuts them at the ends and at their positions. Returns the writes. */
+  claim(
+    topics: readonly ClaimedTopic[],
+    positions: ReadonlyMap<string, PointPosition>,
+  ): Promise<ErrorCode | undefined>[] {
     const ends = new Map(topics.map(({ topicId, endOffsets }) => [topicId, endOffsets]));
     return [...this.shards]
       .filter(({ fault }) => fault === undefined)
@@ -170,7 +174,10 @@ export class ShareStateCoordinator {
           .map(({ key, state: { value } }) => {
             const within = shareStateWithin(
               encodeRecords(withoutLocks(value)),
-              ends.get(key.topicId)?.[key.partition] ?? 0,
+              Math.min(
+                ends.get(key.topicId)?.[key.partition] ?? 0,
+                positions.get(positionKey(key))?.offset ?? Infinity,
+              ),
             );
             const records = decodeRecords(within);
             return records === undefined

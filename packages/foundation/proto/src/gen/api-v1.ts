@@ -10363,7 +10363,7 @@ export interface ClaimPositionsRequest {
   readonly ofQueues: boolean;
   /** Marks only offsets without a leader epoch, as mirrors commit them below level 17, and lowers none. */
   readonly isUpgrade: boolean;
-  /** From level 19. Each replaces an offset that is not lower, with its metadata. */
+  /** From level 19. Each replaces an offset that is not lower, with its metadata. The state of a queue is cut there. */
   readonly positions: readonly PointPosition[];
 }
 export const ClaimPositionsRequest: MessageCodec<ClaimPositionsRequest> = messageCodec<ClaimPositionsRequest>({

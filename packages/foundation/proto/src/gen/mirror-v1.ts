@@ -304,7 +304,10 @@ export const FailoverPoint: MessageCodec<FailoverPoint> = messageCodec<FailoverP
   },
 });
 
-/** Key positions/TOPIC-ID/PART/NAME, from level 19: offsets with which groups went on after a forced failover to a point. */
+/**
+ * Key positions/TOPIC-ID/PART/NAME, from level 19: offsets with which groups went on after a forced failover to a point.
+ * Key queue-starts/TOPIC-ID/PART/NAME has the start offsets of the queues.
+ */
 export interface FailoverPositions {
   readonly part: number;
   readonly positions: readonly PointPosition[];

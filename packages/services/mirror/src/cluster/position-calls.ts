@@ -40,7 +40,7 @@ export async function sourcePositions(
 
 /** Returns the answers of all brokers of the target. */
 export function targetPositions(
-  { target }: Clusters,
+  { target }: Pick<Clusters, 'target'>,
   question: Question,
   call: Call,
 ): Promise<DescribePositionsResponse[]> {

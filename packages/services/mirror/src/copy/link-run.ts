@@ -231,7 +231,7 @@ export class LinkRun {
     const copies = [...this.#copies.values()].filter((copy) => copy.unnoted === undefined).map(({ topic }) => topic);
     const halted = [...this.#copies.values()].filter((copy) => copy.unnoted !== undefined).map(({ topic }) => topic);
     const round = { link: this.#link, store: this.#state.store, copies, halted, mayChange: this.#mayChange };
-    const awaitPoint = (): Promise<void> => this.#point.awaitPresent();
+    const awaitPoint = () => this.#point.awaitPresent().then(() => undefined);
     return sync.copy(this.#clusters, { ...round, awaitedCommits: this.#awaitedCommits, awaitPoint }, this.#call);
   }
 

@@ -1,8 +1,8 @@
 /** A forced failover takes the stopped copies back to the consistent point. Each step can be repeated. All throw MoldauError. */
 import { type Offset, present } from '@moldau/base';
 import { type Client, MoldauError } from '@moldau/client';
-import { partitionKey, unlessError } from '@moldau/client/parts';
-import { markKey, matchesPattern, movesAll, positionKey } from '@moldau/metadata';
+import { unlessError } from '@moldau/client/parts';
+import { markKey } from '@moldau/metadata';
 import {
   FailoverPoint,
   type MirroredResult,
@@ -11,11 +11,10 @@ import {
   type PointMark,
   type SavedPartition,
 } from '@moldau/proto';
-import { type Call, failureOf, mapConcurrently, withDeadline } from '../cluster/call.ts';
+import { type Call, failureOf, mapConcurrently } from '../cluster/call.ts';
 import { type CopyPartition, truncateMirrored } from '../cluster/mirror-calls.ts';
 import { readRange } from '../cluster/read-range.ts';
 import { type ConfiguredTopic, configOf, inSource, partitionsOf } from '../cluster/topics.ts';
-import { storePositions } from '../history/failover-positions.ts';
 import type { StoredLink } from '../history/history-entries.ts';
 import { lowerPositions } from '../history/repair.ts';
 import { listSavedTopics, type SavedTopics, saveTails } from '../history/saved-topics.ts';
@@ -24,17 +23,12 @@ import { abortUndecided } from '../history/undecided-transactions.ts';
 import type { Runner } from '../link/move.ts';
 import type { StoredPoint } from '../point/point-calls.ts';
 import { isOfTransaction } from '../point/point-plan.ts';
-import { changeTo, commitMarked, offsetsOf, type StoredOffset } from '../sync/groups/group-commits.ts';
-import { KNOWN } from '../sync/groups/known-groups.ts';
-import { positionGuard } from '../sync/rounds/guarded-call.ts';
+import { type PointPositions, preparePositions } from './point-positions.ts';
 import { stopTopics } from './promotion.ts';
 
 export type Outcome = Pick<FailoverPoint, 'cutMs' | 'savedTopic' | 'offPoint' | 'markedMs'>;
 
 export const NOT_CUT: Outcome = { cutMs: 0, savedTopic: '', offPoint: '', markedMs: 0 };
-
-/** Time for reading the offsets of a group that the point lacks. No topic must stay closed because of it. */
-const OFFSETS_MS = 3_000;
 
 /** A stopped copy, and its partitions. */
 interface Stopped {
@@ -48,8 +42,7 @@ interface Stopped {
 interface Work extends Runner {
   readonly move: MirrorMove;
   readonly saved: ReadonlyMap<string, SavedTopics>;
-  /** The offsets of the moving groups before the cut, by topic. */
-  readonly offsets: ReadonlyMap<string, readonly (StoredOffset & { readonly groupId: string })[]>;
+  readonly positions: PointPositions;
 }
 
 /** The stored point, for those who fail over to it. */
@@ -101,11 +94,11 @@ export class CutBack {
     { move, copies }: { readonly move: MirrorMove; readonly copies: readonly ConfiguredTopic[] },
     call: Call,
   ): Promise<(stopped: Stopped) => Promise<{ readonly outcome: Outcome; readonly isCut: boolean }>> {
-    const [saved, offsets] = await Promise.all([
+    const [saved, positions] = await Promise.all([
       listSavedTopics(runner.target, copies.map(pointOf), call),
-      movingOffsets(runner, move, call),
+      preparePositions({ ...runner, move, cutMs: this.#timeMs, positions: this.#positions }, copies, call),
     ]);
-    return (stopped) => this.#apply({ ...runner, move, saved, offsets }, stopped, call);
+    return (stopped) => this.#apply({ ...runner, move, saved, positions }, stopped, call);
   }
 
   async #apply(work: Work, stopped: Stopped, call: Call): Promise<{ outcome: Outcome; isCut: boolean }> {
@@ -121,19 +114,9 @@ export class CutBack {
     await mapConcurrently(tails, ({ at, offset, endOffset: expectedEnd }) =>
       truncateMirrored(target, at, { offset, expectedEnd }, call),
     );
-    const positions = (this.#positions.get(copy.topicId) ?? []).filter(({ groupId }) => moves(work.move, groupId));
-    const [unset] = await setPositions(work, copy, positions, call);
-    const others = (work.offsets.get(copy.name) ?? []).map(({ groupId, partition, offset, metadata }) => ({
-      groupId,
-      topicId: copy.topicId,
-      partition,
-      offset: Number(offset),
-      metadata,
-    }));
-    const all = new Map([...others, ...positions].map((position) => [positionKey(position), position]));
-    await storePositions(work, copy.topicId, [...all.values()], call);
+    const unset = await work.positions.settle(copy);
     const outcome = { ...this.outcomeOf(stopped), savedTopic };
-    if (unset !== undefined) outcome.offPoint ||= `group ${unset} is used in this cluster, and keeps its own offsets`;
+    outcome.offPoint ||= unset || (outcome.markedMs > 0 ? work.positions.offPoint : '');
     return { outcome, isCut: tails.length > 0 };
   }
 
@@ -159,57 +142,8 @@ export class CutBack {
   }
 }
 
-function moves(move: MirrorMove, groupId: string): boolean {
-  return movesAll(move) || matchesPattern(move.groups, groupId);
-}
-
 function pointOf(copy: ConfiguredTopic): FailoverPoint {
   return FailoverPoint.create({ topic: copy.name, topicId: copy.topicId, sourceTopicId: inSource(copy).topicId });
-}
-
-/** A group that the point lacks may have committed its first transaction in the source after it. */
-async function movingOffsets(
-  { target, store, name, note }: Runner,
-  move: MirrorMove,
-  call: Call,
-): Promise<Work['offsets']> {
-  const groupIds = (store.get(KNOWN, name)?.groupIds ?? []).filter((groupId) => moves(move, groupId));
-  const offsets: (StoredOffset & { readonly groupId: string })[] = [];
-  try {
-    await withDeadline(target, { ...call, timeoutMs: OFFSETS_MS }, (signal) =>
-      mapConcurrently(groupIds, async (groupId) => {
-        for (const each of await offsetsOf(target, groupId, { ...call, signal })) offsets.push({ ...each, groupId });
-      }),
-    );
-  } catch (error) {
-    note(`the offsets of some groups are not noted for a failback: ${failureOf(error, call.signal).message}`);
-  }
-  return Map.groupBy(offsets, ({ topic }) => topic);
-}
-
-/**
- * The copier's rounds keep these offsets at or behind the point. A transaction needs them exactly.
- *
- * @returns the groups that keep other offsets
- */
-async function setPositions(
-  { target, store, name, control }: Runner,
-  { name: topic }: ConfiguredTopic,
-  positions: StoredPoint['positions'],
-  call: Call,
-): Promise<string[]> {
-  const unset = await mapConcurrently([...Map.groupBy(positions, ({ groupId }) => groupId)], async ([groupId, own]) => {
-    const stored = new Map((await offsetsOf(target, groupId, call)).map((each) => [partitionKey(each), each]));
-    const changes = own.flatMap((position) => {
-      const wanted = { ...position, topic, offset: BigInt(position.offset), leaderEpoch: -1 };
-      return changeTo(wanted, stored.get(partitionKey(wanted)));
-    });
-    const guard = positionGuard(store.link(name), call);
-    const outcomes = await commitMarked(target, { groupId, guard }, changes, call);
-    if (outcomes.includes('changed')) throw control.overtaken();
-    return outcomes.every((outcome) => outcome === 'stored') ? [] : [groupId];
-  });
-  return unset.flat();
 }
 
 /** Returns the name of the topic that has the tails, also those of an earlier attempt; empty if there are none. */

@@ -18,11 +18,14 @@ import { type Runner, type SourceFence, topicFilter } from '../link/move.ts';
 import { STATE_SYNCS } from '../sync/state-syncs.ts';
 import { applyTopicPlan, compareTopics } from '../sync/topics/topic-sync.ts';
 import { PlainFence } from './plain-fence.ts';
+import { awaitStoredPoint } from './point-wait.ts';
 import { recordFence, SourceRecord } from './source-record.ts';
 
 const RECHECK_MS = 100;
 const STATE_RECHECK_MS = 250;
 const ENDS_MS_MAX = 3_000;
+/** Time for which positions wait for the consistent point, if a later round can copy them too. */
+const POINT_MS = 1_500;
 /** Shortest timeout of the calls that open the source again. */
 const ABORT_MS_MIN = 5_000;
 
@@ -36,6 +39,8 @@ export class Handover {
   #copies: readonly ConfiguredTopic[] = [];
   /** The topics of the source that move. */
   #topics: ReadonlySet<string> = new Set();
+  /** The topics that cannot be copied. */
+  #blocked: ReadonlySet<string> = new Set();
 
   private constructor(runner: Runner & Clusters, move: MirrorMove, record: SourceRecord | undefined) {
     this.#runner = runner;
@@ -183,6 +188,7 @@ export class Handover {
         message: `its topic ${chained.name} is itself a copy, whose producers use a third cluster. First fail over mirror ${configOf(chained, 'mirror.link')} in the source`,
       });
     this.#topics = new Set(moving.map((it) => it.name));
+    this.#blocked = new Set(plan.blocked.map(({ topic }) => topic));
     this.#copies = unmoved(link, await listCopies(target, link, call));
     for (const copy of this.#copies.filter((it) => this.#moves(it.name) && configOf(it, 'mirror.error') !== '')) {
       const orphans = await findOrphans(this.#runner.source, link, [copy], call);
@@ -201,6 +207,8 @@ export class Handover {
       store,
       copies: this.#copies,
       mayChange: () => this.#mayChange(call),
+      awaitPoint: (groupIds: readonly string[]) =>
+        this.#awaitPoint(isFinal && groupIds.some(movesGroup) ? this.#runner.control.remainingMs : POINT_MS, call),
       handover: { isFinal, isStep, topics: this.#topics, movesGroup },
     };
     const problems = await this.#check.problems({ isFinal }, call);
@@ -209,6 +217,14 @@ export class Handover {
     const loss = problems.find(({ severity }) => severity === 'loss');
     if (loss !== undefined && !move.acceptsLoss) throw handoverError(problemText(loss), '--accept-loss');
     return problems;
+  }
+
+  #awaitPoint(waitMs: number, call: Call): Promise<string | undefined> {
+    const { store, name } = this.#runner;
+    const copies = this.#copies.filter(
+      (copy) => configOf(copy, 'mirror.error') === '' && !this.#blocked.has(copy.name),
+    );
+    return awaitStoredPoint(this.#runner, { link: store.link(name), copies, waitMs }, call);
   }
 
   /** False once another command has moved something. */

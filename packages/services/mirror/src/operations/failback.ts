@@ -156,7 +156,8 @@ export async function failBack(
       await setConfigs(target, topics, ({ point }) => copyConfigs(link.name, point.topicId), call);
       await store.clear(link.name, call, ['saved']);
       await store.putProgress(link.name, reversedProgress(oldStore.progress(link.name), topics), call);
-      const reversal = { link, store, oldStore, points: await cutPoints(of, topics, call) };
+      const hasTail = (await unfinishedSaves(target, points, call)).length > 0;
+      const reversal = { link, store, oldStore, hasTail, points: await cutPoints(of, topics, call) };
       for (const sync of STATE_SYNCS) await sync.reverse?.(clusters, reversal, call);
       await storeFirstPoint(target, { link, points: oldStore.link(link.name).failoverPoints, copies: topics }, call);
       await store.putLink(link, call);

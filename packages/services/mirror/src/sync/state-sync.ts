@@ -37,8 +37,11 @@ export interface SyncRound {
   readonly mayChange: () => Promise<boolean>;
   /** Present in the rounds of a copier, which share it. */
   readonly awaitedCommits?: AwaitedCommits;
-  /** Present in the rounds of a copier. Comes between reading positions in the source and writing them. */
-  readonly awaitPoint?: () => Promise<void>;
+  /**
+   * Comes between reading the positions of these groups in the source and writing them. Resolves when the consistent point has
+   * their results, or with the reason why they must not be written.
+   */
+  readonly awaitPoint: (groupIds: readonly string[]) => Promise<string | undefined>;
   /** Present in the rounds of a planned failover. */
   readonly handover?: Handover;
 }
@@ -67,7 +70,8 @@ interface Finished extends Pick<SyncRound, 'link' | 'store'> {
 
 /** Returns a round for a link that a failback is about to store. A forced failover may come before its first copier. */
 export function firstRound({ link, store }: Reversal, call: Call): SyncRound {
-  return { link, store, copies: [], mayChange: () => store.refresh(call).then(() => true) };
+  const awaitPoint = () => Promise.resolve('the failback has not ended');
+  return { link, store, copies: [], mayChange: () => store.refresh(call).then(() => true), awaitPoint };
 }
 
 export interface Reversal {
@@ -77,4 +81,6 @@ export interface Reversal {
   /** The store of the cluster that took over. */
   readonly oldStore: LinkStore;
   readonly points: readonly FailoverPoint[];
+  /** Whether the failback has removed records. */
+  readonly hasTail: boolean;
 }

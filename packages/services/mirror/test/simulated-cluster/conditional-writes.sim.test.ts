@@ -26,7 +26,13 @@ test.each([
 
     await using next = await LinkStore.open(west.client, CALL);
     expect(next.get(KNOWN, LINK)).toEqual(right);
-    const round = { link: MirrorLink.create({ name: LINK }), store: next, copies: [], mayChange: async () => true };
+    const round = {
+      link: MirrorLink.create({ name: LINK }),
+      store: next,
+      copies: [],
+      mayChange: async () => true,
+      awaitPoint: async () => undefined,
+    };
     await runUndisturbed(round, { target: west.client, entries: [] }, () => Promise.resolve(), CALL);
     expect(await lastValue(west, KNOWN)).toEqual(right);
   }),
@@ -41,7 +47,7 @@ test('conditional write: a late round adds nothing to a new mirror of the same n
     const list = { kind: 'teams', codec: MirroredTeams } as const;
     await store.put(list, LINK, { memberships: [staff('new')] }, CALL);
     await runItemRound(
-      { link, store, copies: [], mayChange: async () => false },
+      { link, store, copies: [], mayChange: async () => false, awaitPoint: async () => undefined },
       { target: west.client, list },
       (round) =>
         compareAndList(

@@ -247,7 +247,13 @@ test('mirrored positions: a copier that stalls before its write does not undo a 
     await Promise.all([commit(east, 1), work(world, east)]);
     await using store = await LinkStore.open(west.client, CALL);
     const [link, stall] = [store.link(LINK), Promise.withResolvers<boolean>()];
-    const round = { link, store, copies: await listCopies(west.client, link, CALL), mayChange: () => stall.promise };
+    const round = {
+      link,
+      store,
+      copies: await listCopies(west.client, link, CALL),
+      mayChange: () => stall.promise,
+      awaitPoint: async () => undefined,
+    };
     const stalled = Promise.all([GROUP_SYNC, QUEUE_SYNC].map((sync) => sync.copy(world.clusters(), round, CALL)));
     await world.sleep(1_000);
     copier.start();

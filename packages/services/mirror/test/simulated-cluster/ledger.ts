@@ -111,5 +111,11 @@ export async function earlyRound({ west: { client } }: MirrorWorld): Promise<Syn
   const store = new LinkStore(client);
   await store.refresh(CALL);
   const link = store.link(LINK);
-  return { link, store, copies: await listCopies(client, link, CALL), mayChange: async () => true };
+  return {
+    link,
+    store,
+    copies: await listCopies(client, link, CALL),
+    mayChange: async () => true,
+    awaitPoint: async () => undefined,
+  };
 }

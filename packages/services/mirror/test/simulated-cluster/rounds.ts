@@ -35,7 +35,8 @@ export async function runRound(
 
 export function roundOf(store: LinkStore): SyncRound {
   const link = store.link(LINK);
-  return { link, store, copies: [], mayChange: () => store.refresh(CALL).then(() => store.isCurrent(link)) };
+  const mayChange = () => store.refresh(CALL).then(() => store.isCurrent(link));
+  return { link, store, copies: [], mayChange, awaitPoint: async () => undefined };
 }
 
 /** Runs a round whose change of the target times out on its way, or fails with `code`. Returns a function that makes the request arrive. */

@@ -35,7 +35,11 @@ async function slowRound(
     return answer;
   });
   const mayChange = () => store.refresh(CALL).then(() => true);
-  await sync.copy(clusters, { link: store.link(LINK), store, copies: [], mayChange }, call);
+  await sync.copy(
+    clusters,
+    { link: store.link(LINK), store, copies: [], mayChange, awaitPoint: async () => undefined },
+    call,
+  );
   expect(wasLate).toBe(true);
 }
 

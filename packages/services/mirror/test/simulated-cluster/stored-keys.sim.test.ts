@@ -52,7 +52,13 @@ test('mirror store: the records of level 18 are found under their stored keys', 
     expect(store.get(KNOWN, name)).toEqual({ groupIds: ['g', 'h'] });
     expect(await jumpOf({ target: client, store, name }, { registry: '_schemas', known: 5 }, CALL)).toBe(1_000_000);
 
-    const round = { link: MirrorLink.create({ name }), store, copies: [], mayChange: () => Promise.resolve(false) };
+    const round = {
+      link: MirrorLink.create({ name }),
+      store,
+      copies: [],
+      mayChange: () => Promise.resolve(false),
+      awaitPoint: async () => undefined,
+    };
     expect([...deliveredGrants(round)]).toEqual(['a']);
     for (const kind of ['ACLs', 'users', 'members'] as const)
       expect(await withheldAmong({ ...round, put: vi.fn() }, { kind, lacking: ['a', 'b'], keyOf: String })).toEqual([

@@ -152,7 +152,7 @@ export async function claimPositions(
   const claim = { topics: named, positions: new Map(positions.map((each) => [positionKey(each), each])), isUpgrade };
   const serving = [...groups.shards].filter(({ fault }) => fault === undefined);
   const errors = await Promise.all(
-    ofQueues ? shareStates.claim(topics) : serving.map((shard) => claimOffsets(shard, claim)),
+    ofQueues ? shareStates.claim(topics, claim.positions) : serving.map((shard) => claimOffsets(shard, claim)),
   );
   return { errorCode: outcomeNumber(errors.find((error) => error !== undefined)), coverage };
 }

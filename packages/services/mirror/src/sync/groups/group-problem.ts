@@ -32,3 +32,10 @@ export function syncProblems(
 export function isLastRound({ handover }: SyncRound, groupId: string): boolean {
   return handover?.isFinal === true && handover.movesGroup(groupId);
 }
+
+/** Waits until the changed positions of these groups are not ahead of the consistent point. Returns a problem for each if they are. */
+export async function aheadOfPoint({ awaitPoint }: SyncRound, groupIds: readonly string[]): Promise<GroupProblem[]> {
+  const why = groupIds.length === 0 ? undefined : await awaitPoint(groupIds);
+  const text = `its position is not copied, because ${why}`;
+  return why === undefined ? [] : groupIds.map((groupId) => ({ groupId, text, severity: 'pending' }));
+}

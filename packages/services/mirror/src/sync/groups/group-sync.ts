@@ -4,7 +4,7 @@
  */
 
 import type { Offset } from '@moldau/base';
-import type { GroupListing } from '@moldau/client';
+import type { Client, GroupListing } from '@moldau/client';
 import { partitionKey, unlessError } from '@moldau/client/parts';
 import { matchesPattern } from '@moldau/metadata';
 import type { MirrorDifference } from '@moldau/proto';
@@ -13,11 +13,11 @@ import { copiesGroup, unmoved } from '../../cluster/link-scope.ts';
 import { claimPositions } from '../../cluster/position-calls.ts';
 import { someNames } from '../../cluster/some-names.ts';
 import { listCopies, listSource, partitionsOf } from '../../cluster/topics.ts';
-import { positionsAtFailover } from '../../history/failover-positions.ts';
 import { markOffsets, removeGroupFence } from '../../old-formats/index.ts';
 import { positionGuard } from '../rounds/guarded-call.ts';
 import type { StateSync, SyncProblem, SyncRound } from '../state-sync.ts';
 import { AwaitedCommits } from './awaited-commits.ts';
+import { positionsAtFailover } from './failover-positions.ts';
 import {
   type CommitOutcome,
   changeTo,
@@ -27,7 +27,7 @@ import {
   type StoredOffset,
 } from './group-commits.ts';
 import { awaitStillness, type SourceActivity, sourceActivity } from './group-fence.ts';
-import { type GroupProblem, isLastRound, type Problem, syncProblems } from './group-problem.ts';
+import { aheadOfPoint, type GroupProblem, isLastRound, type Problem, syncProblems } from './group-problem.ts';
 import { awaitsCopy, claimedTopics, copiedEnds, type GroupTopic, groupTopics } from './group-topics.ts';
 import { holdBeforeLosses } from './held-offsets.ts';
 import { changeKnown, inheritKnown, KNOWN } from './known-groups.ts';
@@ -96,14 +96,28 @@ export const GROUP_SYNC: StateSync = {
     ];
   },
 
-  async reverse(clusters, { link, points, store, oldStore }, call) {
-    await inheritKnown(KNOWN, { link, store, oldStore }, call);
-    const topics = claimedTopics(points);
-    const [first = [], ...rest] = positionsAtFailover({ name: link.name, store: oldStore }, points);
-    for (const positions of [first, ...rest]) await claimPositions(clusters.target, { topics, positions }, call);
-    await removeGroupFence(clusters.target, link, call);
+  async reverse({ target }, reversal, call) {
+    const { link, points } = reversal;
+    await inheritKnown(KNOWN, reversal, call);
+    const parts = await positionsAtFailover('positions', reversal, async (noted) => {
+      const ids = new Map(noted.map(({ topic, sourceTopicId }) => [topic, sourceTopicId]));
+      const found = await mapConcurrently(await copiedGroups(target, link, call), async ({ groupId }) =>
+        (await offsetsOf(target, groupId, call)).flatMap(({ topic, partition }) => {
+          const topicId = ids.get(topic);
+          return topicId === undefined ? [] : { groupId, topicId, partition };
+        }),
+      );
+      return found.flat();
+    });
+    for (const positions of parts) await claimPositions(target, { topics: claimedTopics(points), positions }, call);
+    await removeGroupFence(target, link, call);
   },
 };
+
+async function copiedGroups(target: Client, link: SyncRound['link'], call: Call): Promise<GroupListing[]> {
+  const groups = await target.admin().listGroups(call);
+  return groups.filter(({ groupId, protocolType }) => protocolType !== 'share' && copiesGroup(link, groupId));
+}
 
 /** Finds the selected groups that are further in a copy than in its original, or only in the copy. A lower offset may be lag. */
 async function groupsOfCopies(
@@ -115,10 +129,7 @@ async function groupsOfCopies(
   if (link.groups.length === 0) return found;
   const ofSource = new Set(groups.map(({ groupId }) => groupId));
   const copies = new Set(unmoved(link, await listCopies(target, link, call)).map(({ name }) => name));
-  const selected = (await target.admin().listGroups(call)).filter(
-    ({ groupId, protocolType }) => protocolType !== 'share' && copiesGroup(link, groupId),
-  );
-  await mapConcurrently(selected, async ({ groupId }) => {
+  await mapConcurrently(await copiedGroups(target, link, call), async ({ groupId }) => {
     // The target first: a copied offset is then never ahead of a group that only advances.
     const ours = (await offsetsOf(target, groupId, call)).filter(({ topic }) => copies.has(topic));
     if (ours.length === 0) return;
@@ -196,7 +207,11 @@ async function syncGroups(clusters: Clusters, round: SyncRound, call: Call): Pro
       if (selected.has(groupId)) changes.push(...(await deletionsOf(work, { ...of, wanted })));
       return changes;
     });
-    if (planned.values().some((changes) => changes.length > 0)) await round.awaitPoint?.();
+    const changing = [...planned].flatMap(([groupId, changes]) => (changes.length > 0 ? groupId : []));
+    for (const problem of await aheadOfPoint(round, changing)) {
+      work.problems.push(problem);
+      planned.delete(problem.groupId);
+    }
     const held = await holdBeforeLosses(clusters, round, { planned, topics, ends }, call);
     for (const problem of held.problems) work.problems.push(problem);
     await eachGroup(work, [...held.changes.keys()], async (groupId) => {

@@ -35,7 +35,7 @@ export async function changeKnown(
 /** Hands the list of a link to its reversal. */
 export async function inheritKnown(
   entry: Entry<MirroredGroups>,
-  { link, store, oldStore }: Omit<Reversal, 'points'>,
+  { link, store, oldStore }: Reversal,
   call: Call,
 ): Promise<void> {
   const known = oldStore.get(entry, link.name);

@@ -25,6 +25,8 @@ import { isOfMoldau, withConfigs } from '../../cluster/topics.ts';
 import { isHiddenGroup } from '../groups/group-commits.ts';
 import type { GroupProblem } from '../groups/group-problem.ts';
 
+type Named = Pick<Topic, 'name' | 'topicId'>;
+
 /** The state of a queue in one partition. Its start offset is -1 if none is stored yet. */
 export interface Queue extends KeptShareState {
   readonly topic: string;
@@ -56,7 +58,11 @@ export function groupIdsOf(queues: readonly Queue[]): string[] {
   return [...new Set(queues.map(({ groupId }) => groupId))].sort();
 }
 
-export async function targetQueues(clusters: Clusters, topics: readonly Topic[], call: Call): Promise<StoredQueue[]> {
+export async function targetQueues(
+  clusters: Pick<Clusters, 'target'>,
+  topics: readonly Named[],
+  call: Call,
+): Promise<StoredQueue[]> {
   return decoded(await targetPositions(clusters, questionFor(topics), call), topics);
 }
 
@@ -146,11 +152,11 @@ async function startOffsets(
     );
 }
 
-function questionFor(topics: readonly Topic[]) {
+function questionFor(topics: readonly Named[]) {
   return { topicIds: topics.map(({ topicId }) => topicId), ofQueues: true, withStates: true };
 }
 
-function decoded(answers: readonly DescribePositionsResponse[], topics: readonly Topic[]): StoredQueue[] {
+function decoded(answers: readonly DescribePositionsResponse[], topics: readonly Named[]): StoredQueue[] {
   const names = new Map(topics.map(({ topicId, name }) => [topicId, name]));
   return answers
     .flatMap(({ states }) => states)

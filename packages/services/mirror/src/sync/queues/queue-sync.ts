@@ -10,8 +10,9 @@ import { someNames } from '../../cluster/some-names.ts';
 import { listCopies, sourceTopics, type Topic } from '../../cluster/topics.ts';
 import { lastEpochOf } from '../../history/history-entries.ts';
 import type { Losses } from '../../history/losses.ts';
+import { positionsAtFailover } from '../groups/failover-positions.ts';
 import { awaitStillness, type SourceActivity, sourceActivity } from '../groups/group-fence.ts';
-import { type GroupProblem, isLastRound, type Problem, syncProblems } from '../groups/group-problem.ts';
+import { aheadOfPoint, type GroupProblem, isLastRound, type Problem, syncProblems } from '../groups/group-problem.ts';
 import { awaitsCopy, claimedTopics, copiedEnds, type GroupTopic, groupTopics } from '../groups/group-topics.ts';
 import { changeKnown, inheritKnown, KNOWN_QUEUES } from '../groups/known-groups.ts';
 import { heldBack, lossesBelow, UNCONFIRMED } from '../groups/lost-positions.ts';
@@ -77,9 +78,15 @@ export const QUEUE_SYNC: StateSync = {
     ];
   },
 
-  async reverse({ target }, { points, ...reversal }, call) {
+  async reverse({ target }, reversal, call) {
     await inheritKnown(KNOWN_QUEUES, reversal, call);
-    await claimPositions(target, { topics: claimedTopics(points), ofQueues: true, isUpgrade: false }, call);
+    const parts = await positionsAtFailover('queue-starts', reversal, async (noted) => {
+      const originals = noted.map(({ topic, sourceTopicId }) => ({ name: topic, topicId: sourceTopicId }));
+      const queues = await targetQueues({ target }, originals, call);
+      return queues.filter(({ groupId }) => copiesQueue(reversal.link, groupId));
+    });
+    const topics = claimedTopics(reversal.points);
+    for (const positions of parts) await claimPositions(target, { topics, positions, ofQueues: true }, call);
   },
 };
 
@@ -115,7 +122,9 @@ async function syncQueues(clusters: Clusters, round: SyncRound, call: Call): Pro
       const end = ends.get(partitionKey(queue));
       return end !== undefined && !isSame(existing.get(queueKey(queue)), stateWithin(queue, end));
     });
-    if (changed.length > 0) await round.awaitPoint?.();
+    const ahead = await aheadOfPoint(round, groupIdsOf(changed));
+    problems.push(...ahead);
+    const aheadIds = new Set(ahead.map(({ groupId }) => groupId));
     for (const queue of changed) if (!existing.has(queueKey(queue))) begun.push(queue);
     const losses = await lossesBelow(clusters, round, { changed, topics, ends }, call);
     if (!(await round.mayChange())) return [];
@@ -123,6 +132,7 @@ async function syncQueues(clusters: Clusters, round: SyncRound, call: Call): Pro
       const at = partitionKey(queue);
       const of = { queue, before: existing.get(queueKey(queue)), topic: topics.get(queue.topic), end: ends.get(at) };
       const { groupId } = queue;
+      if (aheadIds.has(groupId)) return;
       const position = positionOf(queue);
       if (isLastRound(round, groupId) && awaitsCopy(round, of.topic, { position, end: of.end }))
         problems.push({ groupId, at, text: 'the copy lacks some of its jobs, or has no leader', severity: 'pending' });
