@@ -57,12 +57,14 @@ export { MetadataStore } from './image/metadata-store.ts';
 export {
   isSameMark,
   isSamePosition,
+  LEFT_OUT_TOPICS_MAX,
   type MirrorPoint,
   type MirrorPoints,
   markedStableOffset,
   markKey,
   NO_POINT,
   pointAfter,
+  pointHead,
   pointRecord,
   positionKey,
 } from './image/mirror-points.ts';

@@ -347,7 +347,7 @@ test('metadata: snapshot, diff and store keep each change of the point of a mirr
   for (const change of [
     { marks: [mark(0), mark(1)] },
     { number: 1, timeMs: 5, marks: [mark(1, 9)], positions: [position('g'), position('h')] },
-    { number: 2, timeMs: 6 },
+    { number: 2, timeMs: 6, leftOutTopics: ['t'] },
     { removedMarks: [mark(0)], removedPositions: [position('g')] },
     { isRemoved: true },
   ]) {

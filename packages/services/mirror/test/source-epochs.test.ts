@@ -58,6 +58,7 @@ test('mirror history: the records of level 18 stay readable', () => {
     isObsolete: true,
     purgeOffset: 13,
     lossOffset: 0,
+    lacksValues: false,
   });
   expect(SavedPartition.decode(bytes('700e')).lossOffset).toBe(14);
 });

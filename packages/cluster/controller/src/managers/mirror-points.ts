@@ -1,5 +1,5 @@
 /** Stores the consistent point from which a forced failover of a mirror continues, and removes what no longer belongs to it. */
-import { RequestError, requiredLevel, type TopicId } from '@moldau/base';
+import { RequestError, requiredLevel, type TopicId, topicNameProblem } from '@moldau/base';
 import {
   allowsMirrorPoints,
   type ClusterDelta,
@@ -7,6 +7,7 @@ import {
   isMirrorCopy,
   isSameMark,
   isSamePosition,
+  LEFT_OUT_TOPICS_MAX,
   MIRRORS_MAX,
   type MirrorPoint,
   markKey,
@@ -14,6 +15,7 @@ import {
   NO_POINT,
   partitionOf,
   pointAfter,
+  pointHead,
   pointRecord,
   positionKey,
   topicById,
@@ -55,7 +57,7 @@ export function alterMirrorPoint(
   const change = MirrorPointRecord.create({
     name,
     peerClusterId,
-    ...(next && { number: next.number, timeMs: next.timeMs, ...positionChanges(image, old, request) }),
+    ...(next && { ...pointHead(next), ...positionChanges(image, old, request) }),
     ...markChanges(image, old, { ...request, next }),
   });
   const isChanged = next !== undefined || change.marks.length > 0;
@@ -70,8 +72,7 @@ export function alterMirrorPoint(
     respond: (metadataOffset) => ({
       metadataOffset,
       isStored: next !== undefined,
-      number: point.number,
-      timeMs: point.timeMs,
+      ...pointHead(point),
       marks: [...marks.values()],
       positions: [...positions.values()],
     }),
@@ -190,6 +191,12 @@ function checkRequest({ features }: ClusterImage, request: AlterMirrorPointReque
     startOffset >= 0 && stableOffset >= 0 && Math.max(startOffset, stableOffset) <= endOffset;
   if (!firstMarks.every(isOrdered) || next?.marks.every(isOrdered) === false)
     throw new RequestError('INVALID_REQUEST', 'The start and the stable offset of a mark lie between 0 and its end.');
+  const leftOut = next?.leftOutTopics ?? [];
+  if (leftOut.length > LEFT_OUT_TOPICS_MAX || leftOut.some((topic) => topicNameProblem(topic) !== undefined))
+    throw new RequestError(
+      'INVALID_REQUEST',
+      `The topics that a point leaves out are at most ${LEFT_OUT_TOPICS_MAX} valid names.`,
+    );
   if (next !== undefined && next.timeMs < 0)
     throw new RequestError('INVALID_REQUEST', 'The time of a point is negative.');
 }

@@ -13,7 +13,7 @@
  *     declared/LIST/PRINCIPAL  declaredList
  *     feature/NAME             featureLevel
  *     mirror/NAME/PEER         mirror
- *     point/[MIRROR]           mirrorPoint with the number and the time
+ *     point/[MIRROR]           mirrorPoint with the number, the time and the topics that are left out
  *     point/[MIRROR,KIND,KEY]  mirrorPoint with one mark or one position
  *     quota/ENTITY             the entity's clientQuota records
  *     scram/MECHANISM/USER     scramCredential
@@ -36,7 +36,7 @@ import type { ClusterDelta } from './cluster-delta.ts';
 import { type ClusterImage, configResourceKey, EMPTY_IMAGE, type TopicImage, topicByName } from './cluster-image.ts';
 import { tokenRecord } from './delegation-tokens.ts';
 import { type BatchPosition, ImageBuilder } from './image-builder.ts';
-import { diffPoints, markKey, type PointDelta, pointRecord, positionKey } from './mirror-points.ts';
+import { diffPoints, markKey, type PointDelta, pointHead, pointRecord, positionKey } from './mirror-points.ts';
 import type { PartitionState } from './partition-state.ts';
 import {
   brokerRecords,
@@ -254,7 +254,7 @@ function putPoint(image: ClusterImage, { key, marks, positions }: PointDelta, ch
   const put = (names: readonly string[], part: Partial<MirrorPointRecord> | undefined): void => {
     changes.set(`point/${JSON.stringify([key, ...names])}`, point && part && [pointRecord(point, part)]);
   };
-  put([], point && { number: point.number, timeMs: point.timeMs });
+  put([], point && pointHead(point));
   for (const name of marks.map(markKey)) {
     const mark = point?.marks.get(name);
     put(['mark', name], mark && { marks: [mark] });

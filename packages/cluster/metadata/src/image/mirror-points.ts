@@ -12,6 +12,8 @@ export interface MirrorPoint {
   /** 0 while there are only first marks. */
   readonly number: number;
   readonly timeMs: number;
+  /** The topics that transactions may have used, and without which it has gone on. */
+  readonly leftOutTopics: readonly string[];
   /** By {@link markKey}. */
   readonly marks: ShardedMap<PointMark>;
   /** By {@link positionKey}. */
@@ -30,6 +32,7 @@ export interface PointDelta {
   readonly positions: readonly PointPosition[];
 }
 
+type PointHead = Pick<MirrorPoint, 'number' | 'timeMs' | 'leftOutTopics'>;
 type PartitionName = Readonly<{ topicId: TopicId; partition: PartitionId }>;
 
 /** The most that tags, lengths and numbers take in an entry. Counting that much, a point does not grow with its offsets. */
@@ -37,11 +40,15 @@ const ENTRY_NUMBERS_BYTES_MAX = 42;
 /** Size of the records in a snapshot. Several fit into one of its batches. */
 const PART_BYTES_MAX = 64 * 1024;
 
+/** A point names only the first of the topics that it leaves out. One is enough to withdraw its promise. */
+export const LEFT_OUT_TOPICS_MAX = 20;
+
 export const NO_POINT: MirrorPoint = {
   name: '',
   peerClusterId: '',
   number: 0,
   timeMs: 0,
+  leftOutTopics: [],
   marks: ShardedMap.empty(),
   positions: ShardedMap.empty(),
   bytes: 0,
@@ -73,6 +80,7 @@ export function pointAfter(before: MirrorPoint | undefined, record: MirrorPointR
     peerClusterId: record.peerClusterId,
     number: record.number ?? old.number,
     timeMs: record.timeMs ?? old.timeMs,
+    leftOutTopics: record.number === undefined ? old.leftOutTopics : record.leftOutTopics,
     marks: marks.entries,
     positions: positions.entries,
     bytes: old.bytes + marks.addedBytes + positions.addedBytes,
@@ -95,7 +103,7 @@ export function diffPoints(before: MirrorPoints, after: MirrorPoints): PointDelt
     const [old = NO_POINT, now = NO_POINT] = [before.get(key), after.get(key)];
     const marks = differing(old.marks, now.marks, isSameMark);
     const positions = differing(old.positions, now.positions, isSamePosition);
-    const isSame = old.name === now.name && old.number === now.number && old.timeMs === now.timeMs;
+    const isSame = old.name === now.name && JSON.stringify(pointHead(old)) === JSON.stringify(pointHead(now));
     return isSame && marks.length + positions.length === 0 ? [] : { key, marks, positions };
   });
 }
@@ -114,9 +122,14 @@ export function isSamePosition(left: PointPosition, right: PointPosition | undef
   return left.offset === right?.offset && left.metadata === right.metadata;
 }
 
+/** Returns the fields that each new point replaces. */
+export function pointHead({ number, timeMs, leftOutTopics }: PointHead): PointHead {
+  return { number, timeMs, leftOutTopics };
+}
+
 /** Yields the records that rebuild a point. */
 export function* pointRecords(point: MirrorPoint): IterableIterator<MetadataRecord> {
-  yield pointRecord(point, { number: point.number, timeMs: point.timeMs });
+  yield pointRecord(point, pointHead(point));
   for (const marks of splitBySize(point.marks.values(), PART_BYTES_MAX, entryBytes))
     yield pointRecord(point, { marks });
   for (const positions of splitBySize(point.positions.values(), PART_BYTES_MAX, entryBytes))

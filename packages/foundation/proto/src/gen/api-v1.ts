@@ -9552,7 +9552,10 @@ export interface CutRequest {
   readonly scope?: MirrorScope | undefined;
   /** These are in the cut, even if they have no transactions any more. */
   readonly topicIds: readonly string[];
-  /** Only asks how far the partitions of `topic_ids` are compacted now. It delays no commit, and the answer is no cut. */
+  /**
+   * Only asks how far the partitions of `topic_ids` are compacted now, and which topics of `scope` have transactions in a
+   * partition with a leader. It delays no commit, and the answer is no cut.
+   */
   readonly isCheck: boolean;
 }
 export const CutRequest: MessageCodec<CutRequest> = messageCodec<CutRequest>({
@@ -9594,16 +9597,26 @@ export interface Cut {
    * the scope that it may describe.
    */
   readonly positions: readonly PointPosition[];
+  /**
+   * Of the consistent points that stand for the cluster's own copies among `topics`: the oldest time, and what they have
+   * gone on without.
+   */
+  readonly pointMs: number | undefined;
+  readonly leftOutTopics: readonly string[];
 }
 export const Cut: MessageCodec<Cut> = messageCodec<Cut>({
-  empty: () => ({ topics: [], positions: [] }),
+  empty: () => ({ topics: [], positions: [], pointMs: undefined, leftOutTopics: [] }),
   write(w, m) {
     for (const item of m.topics) writeNested(w, 10, CutTopic, item);
     for (const item of m.positions) writeNested(w, 18, PointPosition, item);
+    if (m.pointMs !== undefined) int64Write(w.uint32(24), m.pointMs);
+    for (const item of m.leftOutTopics) w.uint32(34).string(item);
   },
   read(r, end) {
     const topics: CutTopic[] = [];
     const positions: PointPosition[] = [];
+    let pointMs: number | undefined = undefined;
+    const leftOutTopics: string[] = [];
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -9613,11 +9626,17 @@ export const Cut: MessageCodec<Cut> = messageCodec<Cut>({
         case 18:
           positions.push(readNested(r, PointPosition));
           break;
+        case 24:
+          pointMs = int64Read(r);
+          break;
+        case 34:
+          leftOutTopics.push(r.string());
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { topics, positions };
+    return { topics, positions, pointMs, leftOutTopics };
   },
 });
 

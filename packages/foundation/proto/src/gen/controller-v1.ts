@@ -4737,17 +4737,19 @@ export interface NextPoint {
   /** Other partitions keep their marks, unless their topic is released. */
   readonly marks: readonly PointMark[];
   readonly releasedTopicIds: readonly string[];
-  /** They replace all stored ones. */
+  /** These two replace all stored ones. */
   readonly positions: readonly PointPosition[];
+  readonly leftOutTopics: readonly string[];
 }
 export const NextPoint: MessageCodec<NextPoint> = messageCodec<NextPoint>({
-  empty: () => ({ number: 0, timeMs: 0, marks: [], releasedTopicIds: [], positions: [] }),
+  empty: () => ({ number: 0, timeMs: 0, marks: [], releasedTopicIds: [], positions: [], leftOutTopics: [] }),
   write(w, m) {
     if (m.number !== 0) int64Write(w.uint32(8), m.number);
     if (m.timeMs !== 0) int64Write(w.uint32(16), m.timeMs);
     for (const item of m.marks) writeNested(w, 26, PointMark, item);
     for (const item of m.releasedTopicIds) w.uint32(34).string(item);
     for (const item of m.positions) writeNested(w, 42, PointPosition, item);
+    for (const item of m.leftOutTopics) w.uint32(50).string(item);
   },
   read(r, end) {
     let number: number = 0;
@@ -4755,6 +4757,7 @@ export const NextPoint: MessageCodec<NextPoint> = messageCodec<NextPoint>({
     const marks: PointMark[] = [];
     const releasedTopicIds: string[] = [];
     const positions: PointPosition[] = [];
+    const leftOutTopics: string[] = [];
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -4773,11 +4776,14 @@ export const NextPoint: MessageCodec<NextPoint> = messageCodec<NextPoint>({
         case 42:
           positions.push(readNested(r, PointPosition));
           break;
+        case 50:
+          leftOutTopics.push(r.string());
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { number, timeMs, marks, releasedTopicIds, positions };
+    return { number, timeMs, marks, releasedTopicIds, positions, leftOutTopics };
   },
 });
 
@@ -4791,9 +4797,10 @@ export interface AlterMirrorPointResponse {
   /** Only for a request without a change. */
   readonly marks: readonly PointMark[];
   readonly positions: readonly PointPosition[];
+  readonly leftOutTopics: readonly string[];
 }
 export const AlterMirrorPointResponse: MessageCodec<AlterMirrorPointResponse> = messageCodec<AlterMirrorPointResponse>({
-  empty: () => ({ metadataOffset: 0, isStored: false, number: 0, timeMs: 0, marks: [], positions: [] }),
+  empty: () => ({ metadataOffset: 0, isStored: false, number: 0, timeMs: 0, marks: [], positions: [], leftOutTopics: [] }),
   write(w, m) {
     if (m.metadataOffset !== 0) int64Write(w.uint32(8), m.metadataOffset);
     if (m.isStored !== false) w.uint32(16).bool(m.isStored);
@@ -4801,6 +4808,7 @@ export const AlterMirrorPointResponse: MessageCodec<AlterMirrorPointResponse> = 
     if (m.timeMs !== 0) int64Write(w.uint32(32), m.timeMs);
     for (const item of m.marks) writeNested(w, 42, PointMark, item);
     for (const item of m.positions) writeNested(w, 50, PointPosition, item);
+    for (const item of m.leftOutTopics) w.uint32(58).string(item);
   },
   read(r, end) {
     let metadataOffset: number = 0;
@@ -4809,6 +4817,7 @@ export const AlterMirrorPointResponse: MessageCodec<AlterMirrorPointResponse> = 
     let timeMs: number = 0;
     const marks: PointMark[] = [];
     const positions: PointPosition[] = [];
+    const leftOutTopics: string[] = [];
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -4830,11 +4839,14 @@ export const AlterMirrorPointResponse: MessageCodec<AlterMirrorPointResponse> = 
         case 50:
           positions.push(readNested(r, PointPosition));
           break;
+        case 58:
+          leftOutTopics.push(r.string());
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { metadataOffset, isStored, number, timeMs, marks, positions };
+    return { metadataOffset, isStored, number, timeMs, marks, positions, leftOutTopics };
   },
 });
 

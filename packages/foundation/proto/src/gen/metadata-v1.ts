@@ -2018,9 +2018,11 @@ export interface MirrorPointRecord {
   /** Of these, only the group, the topic and the partition count. */
   readonly removedMarks: readonly PointMark[];
   readonly removedPositions: readonly PointPosition[];
+  /** Counts only with `number`. The topics that transactions may have used, and without which the point has gone on. */
+  readonly leftOutTopics: readonly string[];
 }
 export const MirrorPointRecord: MessageCodec<MirrorPointRecord> = messageCodec<MirrorPointRecord>({
-  empty: () => ({ name: '', peerClusterId: '', isRemoved: false, number: undefined, timeMs: undefined, marks: [], positions: [], removedMarks: [], removedPositions: [] }),
+  empty: () => ({ name: '', peerClusterId: '', isRemoved: false, number: undefined, timeMs: undefined, marks: [], positions: [], removedMarks: [], removedPositions: [], leftOutTopics: [] }),
   write(w, m) {
     if (m.name !== '') w.uint32(10).string(m.name);
     if (m.peerClusterId !== '') w.uint32(18).string(m.peerClusterId);
@@ -2031,6 +2033,7 @@ export const MirrorPointRecord: MessageCodec<MirrorPointRecord> = messageCodec<M
     for (const item of m.positions) writeNested(w, 58, PointPosition, item);
     for (const item of m.removedMarks) writeNested(w, 66, PointMark, item);
     for (const item of m.removedPositions) writeNested(w, 74, PointPosition, item);
+    for (const item of m.leftOutTopics) w.uint32(82).string(item);
   },
   read(r, end) {
     let name: string = '';
@@ -2042,6 +2045,7 @@ export const MirrorPointRecord: MessageCodec<MirrorPointRecord> = messageCodec<M
     const positions: PointPosition[] = [];
     const removedMarks: PointMark[] = [];
     const removedPositions: PointPosition[] = [];
+    const leftOutTopics: string[] = [];
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -2072,11 +2076,14 @@ export const MirrorPointRecord: MessageCodec<MirrorPointRecord> = messageCodec<M
         case 74:
           removedPositions.push(readNested(r, PointPosition));
           break;
+        case 82:
+          leftOutTopics.push(r.string());
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { name, peerClusterId, isRemoved, number, timeMs, marks, positions, removedMarks, removedPositions };
+    return { name, peerClusterId, isRemoved, number, timeMs, marks, positions, removedMarks, removedPositions, leftOutTopics };
   },
 });
 

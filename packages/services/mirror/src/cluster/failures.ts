@@ -12,6 +12,10 @@ export class Failures {
     this.#problemAfterMs = problemAfterMs;
   }
 
+  get isFailing(): boolean {
+    return this.#run !== undefined;
+  }
+
   get lasting(): MoldauError | undefined {
     const run = this.#run;
     return run !== undefined && this.#clock.nowMs() - run.sinceMs >= this.#problemAfterMs ? run.last : undefined;

@@ -98,7 +98,12 @@ export async function recoveryPoints(
     const [key, point] = [partitionKey(compared), pointed.get(topic)];
     const [end, last, lostOffset] = [point?.endOffsets[partition], reported.get(key), losses.offsets.get(key)];
     if (lacksCopy(compared) || (relation === 'pair' && end === undefined))
-      return [withoutCopy(compared, missingOffsets ?? 0, compared.unknown)];
+      return [
+        {
+          ...withoutCopy(compared, missingOffsets ?? 0, compared.unknown),
+          ...(point?.offPoint && { offPoint: point.offPoint }),
+        },
+      ];
     if (point === undefined || end === undefined || (relation === 'unseen' && last?.hasCopy === false)) return [];
     const isUnconfirmed =
       losses.unanswered.has(key) ||

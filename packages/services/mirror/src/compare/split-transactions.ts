@@ -48,8 +48,7 @@ export async function findSplits(
 ): Promise<Splits> {
   const incomplete = points.filter((it) => !it.isExact || it.missingRecords + it.abortedTransactions > 0);
   const isConsistent = points.some((it) => it.consistentMs !== undefined);
-  if (isConsistent || incomplete.length === 0 || points.length < 2)
-    return { producers: [], groupIds: [], unknown: undefined };
+  if (isConsistent || incomplete.length === 0) return { producers: [], groupIds: [], unknown: undefined };
   const found = new Map<ProducerId, SplitTransactions>();
   const note: Note = (part, at, producerId, offset) => {
     const empty = () => ({ producerId, committed: new Map(), aborted: new Map(), missing: new Map() });

@@ -79,7 +79,7 @@ export class LinkRun {
   #blocked: ReadonlyMap<string, TopicPlan['blocked'][number]['why']> = new Map();
   /** The topics that the last plan could not copy, or not create. */
   #unplanned: ReadonlySet<string> = new Set();
-  /** The ids of the copies that have findings, and whose original is gone. */
+  /** The ids of the copies that have findings or are not listed, and whose original is gone. */
   #orphans: ReadonlySet<string> = new Set();
   #partitionCount = 0;
   #isListed = false;
@@ -95,8 +95,12 @@ export class LinkRun {
     const moved = movedTopics(link);
     const isLeftOut = (topic: string): boolean => {
       const copy = this.#copies.get(topic);
-      return moved.has(topic) || (copy === undefined ? this.#unplanned.has(topic) : this.#isHalted(copy));
+      return copy === undefined ? this.#unplanned.has(topic) : this.#isHalted(copy);
     };
+    const hidden = (): string[] =>
+      [...this.#copies.values()].flatMap(({ topic: { name, topicId } }) =>
+        this.#blocked.get(name) === 'unlisted' && !this.#orphans.has(topicId) ? name : [],
+      );
     const followed = (): ConfiguredTopic[] =>
       [...this.#copies.values()].flatMap((copy) => (this.#isHalted(copy) ? [] : copy.topic));
     const importSchemas = (): Promise<void> =>
@@ -105,8 +109,10 @@ export class LinkRun {
       [...this.#copies.values()].flatMap(({ topic, error }) =>
         error === '' || this.#orphans.has(topic.topicId) ? [] : topic,
       );
-    this.#point = new PointKeeper(clusters, link, { followed, broken, isLeftOut, importSchemas }, this.#call);
-    this.#point.pointMs = state.store.progress(link.name)?.pointMs ?? 0;
+    const isInterrupted = ({ topic, partition }: CopyPartition): boolean =>
+      this.#copies.get(topic)?.copying?.copiers[partition]?.isInterrupted === true;
+    const kept = { followed, broken, hidden, isInterrupted, isLeftOut, importSchemas };
+    this.#point = new PointKeeper(clusters, link, kept, state.store.progress(link.name)?.pointMs ?? 0, this.#call);
     this.#context = {
       ...clusters,
       point: this.#point,
@@ -203,7 +209,9 @@ export class LinkRun {
 
   async #findOrphans(): Promise<readonly MirrorProblem[]> {
     // Only these, because each question for a hidden name is a line in the source's audit log.
-    const unsound = [...this.#copies.values()].filter((copy) => copy.findings().length > 0).map(({ topic }) => topic);
+    const unsound = [...this.#copies.values()]
+      .filter((copy) => copy.findings().length > 0 || this.#blocked.get(copy.topic.name) === 'unlisted')
+      .map(({ topic }) => topic);
     this.#orphans = await findOrphans(this.#clusters.source, this.#link, unsound, this.#call);
     return [];
   }
@@ -266,7 +274,7 @@ export class LinkRun {
 
   #startActiveTasks(): void {
     this.#every('taking a consistent point', CUTS_EVERY_MS, () => this.#point.take().then(() => []));
-    this.#every('storing a consistent point', POINTS_EVERY_MS, () => this.#point.advance().then(() => []));
+    this.#every('storing a consistent point', POINTS_EVERY_MS, () => this.#point.advance());
     for (const sync of STATE_SYNCS)
       if (sync.everyMs !== undefined) this.#every(sync.name, sync.everyMs, () => this.#syncState(sync));
     this.#every('repairs', REPAIRS_EVERY_MS, () => this.#repair());

@@ -36,7 +36,7 @@ const NO_BYTES = new Uint8Array(0);
 export interface CopyContext extends Clusters, RepairContext {
   readonly reader: BatchReader;
   readonly throttle: Throttle;
-  readonly point: Pick<PointKeeper, 'mark' | 'limits'>;
+  readonly point: Pick<PointKeeper, 'mark' | 'limits' | 'pointMs'>;
   readonly creditBytes: () => number;
   readonly copied: (counts: { readonly bytes: number; readonly records: number }) => void;
   /** The source has deleted these offsets before they were copied. */
@@ -60,6 +60,8 @@ export class PartitionCopier {
   #endOffset: Offset = 0;
   #lastEpoch = -1;
   #heldStart: Timer | undefined;
+  /** The oldest deletion of the source that the copy has not followed, and the Unix ms at which it was seen. */
+  #deletion: { readonly start: Offset; readonly seenMs: number } | undefined;
 
   constructor(context: CopyContext, at: CopyPartition, of: CopiedTopic, signal: AbortSignalLike) {
     this.#context = context;
@@ -78,6 +80,11 @@ export class PartitionCopier {
   /** The source's epoch of the last batch of the copy, when this copier last resumed. */
   get lastEpoch(): number {
     return this.#lastEpoch;
+  }
+
+  /** Whether it has failed, and the source has not confirmed the copy since. */
+  get isInterrupted(): boolean {
+    return this.#failures.isFailing;
   }
 
   /** Why the copy has not advanced for some time. */
@@ -158,8 +165,7 @@ export class PartitionCopier {
         last === undefined ? copy.endOffset : batchEndOffset(last),
       );
       // Records that were deleted before they were copied must not become a gap that readers pass unawares.
-      const start =
-        wanted > copy.endOffset ? wanted : Math.min(wanted, this.#context.point.limits(this.#at).startOffset);
+      const start = wanted > copy.endOffset || wanted <= copy.logStartOffset ? wanted : this.#deletableUpTo(wanted);
       this.#heldStart?.cancel();
       if (wanted > Math.max(start, copy.logStartOffset))
         this.#heldStart = this.#ports.timers.after(HELD_START_MS, () => subscription.repeatStart());
@@ -171,6 +177,16 @@ export class PartitionCopier {
       if (last !== undefined) this.#history.reached();
       subscription.done(records.length);
     }
+  }
+
+  /** The groups of a point that is older than a deletion may need the records, also in a topic without transactions. */
+  #deletableUpTo(wanted: Offset): Offset {
+    const { point } = this.#context;
+    this.#deletion ??= { start: wanted, seenMs: this.#ports.clock.wallMs() };
+    const { start, seenMs } = this.#deletion;
+    if (point.pointMs > 0 && point.pointMs < seenMs) return 0;
+    this.#deletion = undefined;
+    return Math.min(start, wanted, point.limits(this.#at).startOffset);
   }
 
   async #markTransactions(

@@ -1,8 +1,13 @@
 import type { Client } from '@moldau/client';
-import type { FailoverPoint, MirrorLink } from '@moldau/proto';
+import { type FailoverPoint, type MirrorLink, NextPoint } from '@moldau/proto';
 import type { Call } from '../cluster/call.ts';
 import type { Original } from '../history/tails.ts';
 import { alterPoint } from '../point/point-calls.ts';
+
+/** Returns the Unix ms of the first point after a failover with these points; 0 if there is none. */
+export function firstPointMs(points: readonly FailoverPoint[]): number {
+  return points.reduce((oldest, { markedMs }) => (markedMs > 0 ? Math.min(oldest || markedMs, markedMs) : oldest), 0);
+}
 
 /**
  * Gives a reversed mirror its first consistent point: the ends at which its source has taken over. The groups have their
@@ -27,7 +32,6 @@ export async function storeFirstPoint(
     })),
   );
   if (firstMarks.length === 0) return;
-  const timeMs = marked.values().reduce((oldest, { markedMs }) => Math.min(oldest, markedMs), Infinity);
-  const next = { number: 1, timeMs, marks: [], releasedTopicIds: [], positions: [] };
+  const next = NextPoint.create({ number: 1, timeMs: firstPointMs(of.points) });
   await alterPoint(target, of.link, { firstMarks, next }, call);
 }

@@ -14,6 +14,7 @@ import {
 import { type Call, failureOf, mapConcurrently } from '../cluster/call.ts';
 import { type CopyPartition, truncateMirrored } from '../cluster/mirror-calls.ts';
 import { readRange } from '../cluster/read-range.ts';
+import { someNames } from '../cluster/some-names.ts';
 import { type ConfiguredTopic, configOf, inSource, partitionsOf } from '../cluster/topics.ts';
 import type { StoredLink } from '../history/history-entries.ts';
 import { lowerPositions } from '../history/repair.ts';
@@ -23,7 +24,7 @@ import { abortUndecided } from '../history/undecided-transactions.ts';
 import type { Runner } from '../link/move.ts';
 import type { StoredPoint } from '../point/point-calls.ts';
 import { isOfTransaction } from '../point/point-plan.ts';
-import { type PointPositions, preparePositions } from './point-positions.ts';
+import { type PointPositions, preparePositions, previewOffsets } from './point-positions.ts';
 import { stopTopics } from './promotion.ts';
 
 export type Outcome = Pick<FailoverPoint, 'cutMs' | 'savedTopic' | 'offPoint' | 'markedMs'>;
@@ -50,20 +51,20 @@ export class CutBack {
   readonly #timeMs: number;
   readonly #marks: ReadonlyMap<string, PointMark>;
   readonly #positions: ReadonlyMap<string, StoredPoint['positions']>;
-  /** The topics for which a copier has last reported a problem. */
-  readonly #troubled: ReadonlySet<string>;
+  readonly #leftOutTopics: readonly string[];
 
-  private constructor({ timeMs, marks, positions }: StoredPoint, progress: MirrorProgress | undefined) {
-    // A point is not stored again while the source is idle.
+  private constructor({ timeMs, marks, positions, leftOutTopics }: StoredPoint, progress: MirrorProgress | undefined) {
+    // A point is seldom stored again while the source is idle.
     this.#timeMs = Math.max(timeMs, progress?.pointMs ?? 0);
-    this.#troubled = new Set(progress?.problems.map(({ topic }) => topic));
+    this.#leftOutTopics = leftOutTopics;
     this.#marks = new Map(marks.map((mark) => [markKey(mark), mark]));
     this.#positions = Map.groupBy(positions, ({ topicId }) => topicId);
   }
 
-  /** Returns undefined if the mirror has no point. */
+  /** Returns undefined if the mirror has no point, or no transactions. */
   static of(point: StoredPoint, { store, name }: StoredLink): CutBack | undefined {
-    return point.number === 0 || point.marks.length === 0 ? undefined : new CutBack(point, store.progress(name));
+    const isEmpty = point.marks.length + point.positions.length === 0;
+    return point.number === 0 || isEmpty ? undefined : new CutBack(point, store.progress(name));
   }
 
   /** Returns where a partition with this range is cut. Records before the next batch of a transaction split none, and stay. */
@@ -81,8 +82,15 @@ export class CutBack {
     return end;
   }
 
+  /** Returns what the cut would remove from a copy, and its outcome. It changes nothing. */
+  async preview(target: Client, stopped: Stopped, call: Call): Promise<{ tails: Tail[]; outcome: Outcome }> {
+    const outcome = { ...this.#outcomeOf(stopped) };
+    outcome.offPoint ||= await previewOffsets(target, stopped.copy, this.#positions, call);
+    return { tails: await this.#tailsOf(target, stopped, call), outcome };
+  }
+
   /** Says whether the cut brings a copy to the point. */
-  outcomeOf(stopped: Stopped): Outcome {
+  #outcomeOf(stopped: Stopped): Outcome {
     const cutMs = this.#timeMs;
     const isMarked = this.#marksOf(stopped).length > 0;
     return { cutMs, savedTopic: '', offPoint: this.#offPoint(stopped), markedMs: isMarked ? cutMs : 0 };
@@ -103,21 +111,25 @@ export class CutBack {
 
   async #apply(work: Work, stopped: Stopped, call: Call): Promise<{ outcome: Outcome; isCut: boolean }> {
     const [{ target }, { copy }] = [work, stopped];
-    const found = await mapConcurrently(this.#marksOf(stopped), async ({ at, mark, end }) => {
-      const tail = { at, offset: await this.endOf(target, at, end, call), endOffset: end.endOffset };
-      if (tail.offset === tail.endOffset) return [];
-      return [await tailFrom(target, tail, () => Promise.resolve(mark.stableOffset), call)];
-    });
-    const tails = found.flat();
+    const tails = await this.#tailsOf(target, stopped, call);
     const savedTopic = await save(work, { copy, tails }, call);
     await lowerPositions(target, copy, new Map(tails.map(({ at, offset }) => [at.partition, offset])), call);
     await mapConcurrently(tails, ({ at, offset, endOffset: expectedEnd }) =>
       truncateMirrored(target, at, { offset, expectedEnd }, call),
     );
     const unset = await work.positions.settle(copy);
-    const outcome = { ...this.outcomeOf(stopped), savedTopic };
+    const outcome = { ...this.#outcomeOf(stopped), savedTopic };
     outcome.offPoint ||= unset || (outcome.markedMs > 0 ? work.positions.offPoint : '');
     return { outcome, isCut: tails.length > 0 };
+  }
+
+  async #tailsOf(target: Client, stopped: Stopped, call: Call): Promise<Tail[]> {
+    const found = await mapConcurrently(this.#marksOf(stopped), async ({ at, mark, end }) => {
+      const tail = { at, offset: await this.endOf(target, at, end, call), endOffset: end.endOffset };
+      if (tail.offset === tail.endOffset) return [];
+      return [await tailFrom(target, tail, () => Promise.resolve(mark.stableOffset), call)];
+    });
+    return found.flat();
   }
 
   #marksOf({ copy, ends }: Stopped): { at: CopyPartition; mark: PointMark; end: MirroredResult }[] {
@@ -129,9 +141,9 @@ export class CutBack {
 
   #offPoint(stopped: Stopped): string {
     const [{ copy, restored = [] }, marks] = [stopped, this.#marksOf(stopped)];
-    // A copy that is not followed loses its marks, unless it waits for a repair.
-    if (configOf(copy, 'mirror.error') !== '' || (this.#troubled.has(copy.name) && marks.length === 0))
-      return 'it had a problem, so the point may have gone on without it';
+    if (configOf(copy, 'mirror.error') !== '') return 'it had a problem, so the point may have gone on without it';
+    if (this.#leftOutTopics.length > 0 && (marks.length > 0 || this.#positions.has(copy.topicId)))
+      return `the point has gone on without ${someNames(this.#leftOutTopics)}, which the mirror could not copy`;
     const lacking = marks.find(
       ({ at, mark, end }) =>
         end.logStartOffset > mark.endOffset ||

@@ -1,4 +1,5 @@
 /** A forced failover sets the offsets of the consistent point, and notes all positions for a failback. All throw MoldauError. */
+import type { Client } from '@moldau/client';
 import { partitionKey, unlessError } from '@moldau/client/parts';
 import { matchesPattern, movesAll } from '@moldau/metadata';
 import type { MirrorMove, PointPosition } from '@moldau/proto';
@@ -7,7 +8,7 @@ import { copiesGroup, unmoved } from '../cluster/link-scope.ts';
 import { listCopies, type Topic } from '../cluster/topics.ts';
 import type { Runner } from '../link/move.ts';
 import { lastOfEach, storePositions } from '../sync/groups/failover-positions.ts';
-import { changeTo, commitMarked, offsetsOf } from '../sync/groups/group-commits.ts';
+import { changeTo, commitMarked, type OffsetChange, offsetsOf, wouldRefuse } from '../sync/groups/group-commits.ts';
 import { KNOWN } from '../sync/groups/known-groups.ts';
 import { targetQueues } from '../sync/queues/queue-states.ts';
 import { positionGuard } from '../sync/rounds/guarded-call.ts';
@@ -45,10 +46,10 @@ export async function preparePositions(work: Work, copies: readonly Named[], cal
   const { offsets, starts } = await readPositions(work, [...copies, ...staying, ...moved], call);
   const settle = async (topic: Named): Promise<string> => {
     const { topicId } = topic;
-    const [unset] = await setOffsets(work, topic, call);
+    const unset = await setOffsets(work, topic, call);
     const positions = lastOfEach([...(offsets.get(topicId) ?? []), ...(work.positions.get(topicId) ?? [])]);
     await storePositions(work, topicId, { positions, 'queue-starts': starts.get(topicId) ?? [] }, call);
-    return unset === undefined ? '' : `group ${unset} is used in this cluster, and keeps its own offsets`;
+    return unsetText(unset);
   };
   const reasons = await mapConcurrently([...staying, ...moved.filter(({ cutMs }) => cutMs === 0)], settle);
   for (const { groupId } of [...work.positions.values()].flat())
@@ -59,6 +60,32 @@ export async function preparePositions(work: Work, copies: readonly Named[], cal
       if (copiesGroup(link, groupId) || matchesPattern(work.move.groups, groupId))
         reasons.push(`group ${groupId} reads topic ${name}, which has moved before, so the point lacks its offsets`);
   return { settle, offPoint: reasons.find((reason) => reason !== '') ?? '' };
+}
+
+/** Returns what {@link PointPositions.settle} would in a whole failover. It changes nothing. */
+export async function previewOffsets(target: Client, copy: Named, positions: Positions, call: Call): Promise<string> {
+  const groups = Map.groupBy(positions.get(copy.topicId) ?? [], ({ groupId }) => groupId);
+  const unset = await mapConcurrently([...groups], async ([groupId, own]) => {
+    const changes = await changesTo(target, { groupId, topic: copy.name, own }, call);
+    return (await wouldRefuse(target, groupId, changes, call)) ? [groupId] : [];
+  });
+  return unsetText(unset.flat());
+}
+
+function unsetText([groupId]: readonly string[]): string {
+  return groupId === undefined ? '' : `group ${groupId} is used in this cluster, and keeps its own offsets`;
+}
+
+async function changesTo(
+  target: Client,
+  { groupId, topic, own }: { groupId: string; topic: string; own: readonly PointPosition[] },
+  call: Call,
+): Promise<OffsetChange[]> {
+  const stored = new Map((await offsetsOf(target, groupId, call)).map((each) => [partitionKey(each), each]));
+  return own.flatMap((position) => {
+    const wanted = { ...position, topic, offset: BigInt(position.offset), leaderEpoch: -1 };
+    return changeTo(wanted, stored.get(partitionKey(wanted)));
+  });
 }
 
 function moves({ move }: Work, groupId: string): boolean {
@@ -105,11 +132,7 @@ async function readPositions(
 async function setOffsets(work: Work, { name: topic, topicId }: Named, call: Call): Promise<string[]> {
   const { target, store, name, control, positions } = work;
   const set = async (groupId: string, own: readonly PointPosition[]) => {
-    const stored = new Map((await offsetsOf(target, groupId, call)).map((each) => [partitionKey(each), each]));
-    const changes = own.flatMap((position) => {
-      const wanted = { ...position, topic, offset: BigInt(position.offset), leaderEpoch: -1 };
-      return changeTo(wanted, stored.get(partitionKey(wanted)));
-    });
+    const changes = await changesTo(target, { groupId, topic, own }, call);
     return await commitMarked(target, { groupId, guard: positionGuard(store.link(name), call) }, changes, call);
   };
   const groups = Map.groupBy(positions.get(topicId) ?? [], ({ groupId }) => groupId);

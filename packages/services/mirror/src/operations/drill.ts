@@ -64,25 +64,18 @@ export async function drill(
   }
   const endOf = (at: CopyPartition): MirroredResult => present(ends.get(partitionKey(at)), 'the end of a copy');
   const cutBack = CutBack.of(await readPoint(target, link, call), { store, name });
-  const points = await recoveryPoints(
-    clusters,
-    {
-      points: await mapConcurrently(copies, async (copy) => ({
-        topic: copy.name,
-        topicId: copy.topicId,
-        sourceTopicId: inSource(copy).topicId,
-        endOffsets: await mapConcurrently(
-          partitionsOf(copy),
-          async (at) => (await cutBack?.endOf(target, at, endOf(at), call)) ?? endOf(at).endOffset,
-        ),
-        ...(cutBack?.outcomeOf({ copy, ends: partitionsOf(copy).map(endOf) }) ?? NOT_CUT),
-      })),
-      reported,
-      stored: { name, store },
-      aborted: new Map([...ends].map(([key, { openTransactions }]) => [key, openTransactions])),
-    },
-    call,
-  );
+  const aborted = new Map([...ends].map(([key, { openTransactions }]) => [key, openTransactions]));
+  const ofCopies = await mapConcurrently(copies, async (copy) => {
+    const stopped = { copy, ends: partitionsOf(copy).map(endOf) };
+    const { tails = [], outcome = NOT_CUT } = (await cutBack?.preview(target, stopped, call)) ?? {};
+    const endOffsets = stopped.ends.map(({ endOffset }) => endOffset);
+    for (const { at, offset, open } of tails) {
+      endOffsets[at.partition] = offset;
+      aborted.set(partitionKey(at), open.size);
+    }
+    return { topic: copy.name, topicId: copy.topicId, sourceTopicId: inSource(copy).topicId, endOffsets, ...outcome };
+  });
+  const points = await recoveryPoints(clusters, { points: ofCopies, reported, stored: { name, store }, aborted }, call);
   await store.refresh(call);
   if (!store.isCurrent(link)) throw overtakenError(name);
   const prefix = `__drill.${name}.`;

@@ -7,7 +7,7 @@ import { agreedPoints } from '../cluster/link-scope.ts';
 import { describeMirrored, truncateMirrored } from '../cluster/mirror-calls.ts';
 import { configOf, isCompacted, partitionsOf, setConfigs, sourceTopics, targetTopics } from '../cluster/topics.ts';
 import { saveOldCopies } from '../failback/emptied-partitions.ts';
-import { storeFirstPoint } from '../failback/first-point.ts';
+import { firstPointMs, storeFirstPoint } from '../failback/first-point.ts';
 import { handledTailWarnings } from '../failback/handled-tails.ts';
 import { removalWarnings } from '../failback/removals.ts';
 import { survey } from '../failback/survey.ts';
@@ -155,7 +155,8 @@ export async function failBack(
       const topics = await listOriginals(target, plan, call);
       await setConfigs(target, topics, ({ point }) => copyConfigs(link.name, point.topicId), call);
       await store.clear(link.name, call, ['saved']);
-      await store.putProgress(link.name, reversedProgress(oldStore.progress(link.name), topics), call);
+      const pointMs = firstPointMs(oldStore.link(link.name).failoverPoints);
+      await store.putProgress(link.name, { ...reversedProgress(oldStore.progress(link.name), topics), pointMs }, call);
       const hasTail = (await unfinishedSaves(target, points, call)).length > 0;
       const reversal = { link, store, oldStore, hasTail, points: await cutPoints(of, topics, call) };
       for (const sync of STATE_SYNCS) await sync.reverse?.(clusters, reversal, call);

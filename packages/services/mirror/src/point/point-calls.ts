@@ -10,14 +10,14 @@ import {
   MirrorApiService,
   type MirrorLink,
 } from '@moldau/proto';
-import type { Call } from '../cluster/call.ts';
+import type { Call, Clusters } from '../cluster/call.ts';
 import { askSource } from '../cluster/source-questions.ts';
 
 type Named = Pick<MirrorLink, 'name' | 'sourceClusterId'>;
 
-export type StoredPoint = Pick<AlterMirrorPointResponse, 'number' | 'timeMs' | 'marks' | 'positions'>;
+export type StoredPoint = Pick<AlterMirrorPointResponse, 'number' | 'timeMs' | 'marks' | 'positions' | 'leftOutTopics'>;
 
-const NO_POINT: StoredPoint = { number: 0, timeMs: 0, marks: [], positions: [] };
+const NO_POINT: StoredPoint = { number: 0, timeMs: 0, marks: [], positions: [], leftOutTopics: [] };
 
 /** A target below level 19 has no point. */
 export async function readPoint(target: Client, link: Named, call: Call): Promise<StoredPoint> {
@@ -37,8 +37,10 @@ export function alterPoint(
   );
 }
 
-/** Whether the source is a Moldau cluster at level 19 or above. */
-export async function givesCuts(source: Client, { sourceClusterId: clusterId }: Named, call: Call): Promise<boolean> {
+/** Whether both are Moldau clusters at level 19 or above. */
+export async function allowPoints({ source, target }: Clusters, link: Named, call: Call): Promise<boolean> {
+  if ((await unlessError('UNSUPPORTED_VERSION', alterPoint(target, link, {}, call))) === undefined) return false;
+  const clusterId = link.sourceClusterId;
   const question = { kind: 'cut', value: { scope: undefined, topicIds: [], isCheck: true } } as const;
   const asked = partsOf(source).calls.any(
     (channel, limits) => askSource(channel, { clusterId, question }, limits),

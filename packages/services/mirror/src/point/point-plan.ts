@@ -1,15 +1,16 @@
 /** Decides whether the copies have reached a cut of the source, and what is then stored as the point. */
 import type { Offset } from '@moldau/base';
 import { partitionKey } from '@moldau/client/parts';
-import { markKey } from '@moldau/metadata';
+import { LEFT_OUT_TOPICS_MAX, markKey } from '@moldau/metadata';
 import type { Cut, PointMark, PointPosition } from '@moldau/proto';
 import { type BatchHeader, isProducerReset, isTransactional } from '@moldau/records';
 import type { ConfiguredTopic, Topic } from '../cluster/topics.ts';
 
 /** A cut with all that the copies must reach. Its topic ids are those of the source. */
-export interface AskedCut extends Cut {
-  /** When it was asked for: in Unix ms, and by the monotonic clock. */
+export interface AskedCut extends Omit<Cut, 'pointMs'> {
+  /** Unix ms at which it was asked for, or of the source's own point if that stands for a part of it. */
   readonly timeMs: number;
+  /** When it was asked for, by the monotonic clock. */
   readonly askedMs: number;
   /** The topics without transactions that it refers to: the inputs of its groups, and schemas. */
   readonly others: readonly (Topic & { readonly endOffsets: readonly Offset[] })[];
@@ -21,13 +22,18 @@ export interface AskedCut extends Cut {
 export interface Copies {
   /** Those that it copies now, by the id of their original. */
   readonly followed: ReadonlyMap<string, ConfiguredTopic>;
-  /** Whether nothing copies this topic until an operator acts, or it has moved. No point waits for it. */
+  /** Whether nothing copies this topic until an operator acts. No point waits for it. */
   readonly isLeftOut: (topic: string) => boolean;
+  /** The topics that have failed over. */
+  readonly moved: ReadonlySet<string>;
+  /** The copies whose originals the source may hide, so that no cut says whether they have transactions. */
+  readonly hidden: readonly string[];
 }
 
 export interface PointContent {
   readonly marks: readonly PointMark[];
   readonly positions: readonly PointPosition[];
+  readonly leftOutTopics: readonly string[];
 }
 
 export function idsOf(items: readonly { readonly topicId: string }[]): Set<string> {
@@ -55,12 +61,14 @@ export function neededEnds({ topics, others, positions }: AskedCut): AskedCut['o
   ];
 }
 
-/** @param ends of the copies, by {@link partitionKey} */
-export function isReached(cut: AskedCut, { followed, isLeftOut }: Copies, ends: ReadonlyMap<string, Offset>): boolean {
-  return neededEnds(cut).every(({ name: topic, topicId, endOffsets }) => {
+/** Returns the topics whose copies have not reached the cut. @param ends of the copies, by {@link partitionKey} */
+export function awaitedTopics(cut: AskedCut, copies: Copies, ends: ReadonlyMap<string, Offset>): string[] {
+  const { followed, isLeftOut, moved } = copies;
+  return neededEnds(cut).flatMap(({ name: topic, topicId, endOffsets }) => {
     const endOf = (partition: number): Offset =>
       followed.has(topicId) ? (ends.get(partitionKey({ topic, partition })) ?? 0) : 0;
-    return isLeftOut(topic) || endOffsets.every((end, partition) => end <= endOf(partition));
+    const isReached = endOffsets.every((end, partition) => end <= endOf(partition));
+    return isReached || isLeftOut(topic) || moved.has(topic) ? [] : topic;
   });
 }
 
@@ -68,7 +76,7 @@ export function isReached(cut: AskedCut, { followed, isLeftOut }: Copies, ends: 
  * Returns a topic in which the source has compacted records beyond the cut. They may have replaced earlier ones before those
  * were copied, so a copy that ends at the cut could lack keys.
  */
-export function compactedPast(cut: Cut, later: Cut): string | undefined {
+export function compactedPast(cut: Pick<Cut, 'topics'>, later: Cut): string | undefined {
   const now = new Map(later.topics.map(({ topicId, partitions }) => [topicId, partitions]));
   return cut.topics.find(({ topicId, partitions }) =>
     partitions.some(
@@ -78,13 +86,18 @@ export function compactedPast(cut: Cut, later: Cut): string | undefined {
 }
 
 /** Returns a cut that is reached, under the ids of the copies. */
-export function contentOf(cut: AskedCut, { followed }: Copies): PointContent {
-  const ends = new Map(neededEnds(cut).map(({ topicId, endOffsets }) => [topicId, endOffsets]));
+export function contentOf(cut: AskedCut, { followed, moved, hidden }: Copies): PointContent {
+  const needed = neededEnds(cut);
+  const unfollowed = needed.flatMap(({ name, topicId, endOffsets }) =>
+    followed.has(topicId) || moved.has(name) || endOffsets.every((end) => end === 0) ? [] : name,
+  );
+  const ends = new Map(needed.map(({ topicId, endOffsets }) => [topicId, endOffsets]));
   const inCopy = <T extends Pick<PointMark, 'topicId' | 'partition'>>(item: T): T[] => {
     const copy = followed.get(item.topicId);
     return copy !== undefined && item.partition < copy.partitionCount ? [{ ...item, topicId: copy.topicId }] : [];
   };
   return {
+    leftOutTopics: [...new Set([...unfollowed, ...hidden, ...cut.leftOutTopics])].sort().slice(0, LEFT_OUT_TOPICS_MAX),
     marks: cut.topics.flatMap(({ topicId, partitions }) =>
       partitions.flatMap(({ startOffset, stableOffset, endOffset }, partition) =>
         inCopy({ topicId, partition, startOffset, stableOffset, endOffset }),

@@ -18,13 +18,31 @@ interface Asker extends Pick<Clusters, 'source'> {
   readonly marked: readonly ConfiguredTopic[];
 }
 
+/**
+ * Returns the empty cut if no topic of the mirror has transactions. That delays no commit in the source.
+ *
+ * @throws MoldauError
+ */
+export async function emptyCut({ source, link, cuts }: Asker, call: Call): Promise<AskedCut | undefined> {
+  const times = timesOf(source);
+  const { topics } = await cuts.ask({ scope: MirrorScope.create(link), topicIds: [], isCheck: true }, call);
+  return topics.length > 0
+    ? undefined
+    : { ...times, topics, positions: [], others: [], orphanIds: [], leftOutTopics: [] };
+}
+
+function timesOf(source: Asker['source']): Pick<AskedCut, 'timeMs' | 'askedMs'> {
+  const { clock } = partsOf(source).ports;
+  return { timeMs: Math.floor(clock.wallMs()), askedMs: clock.nowMs() };
+}
+
 /** Gets a cut from the source, and the ends of the other topics that it refers to. @throws MoldauError */
 export async function takeCut(asker: Asker, call: Call): Promise<AskedCut> {
   const { source, link, cuts, copies, marked } = asker;
-  const { clock } = partsOf(source).ports;
-  const times = { timeMs: Math.floor(clock.wallMs()), askedMs: clock.nowMs() };
+  const { timeMs, askedMs } = timesOf(source);
   const topicIds = marked.map((copy) => inSource(copy).topicId);
-  const cut = await cuts.ask({ scope: MirrorScope.create(link), topicIds, isCheck: false }, call);
+  const request = { scope: MirrorScope.create(link), topicIds, isCheck: false };
+  const { pointMs = timeMs, ...cut } = await cuts.ask(request, call);
   const positions = cut.positions.filter(({ groupId }) => copiesGroup(link, groupId));
   const schemas = copies.filter(isSchemaTopic);
   const others = await withEnds(asker, await otherTopics(asker, { ...cut, positions }, schemas, call), call);
@@ -34,7 +52,7 @@ export async function takeCut(asker: Asker, call: Call): Promise<AskedCut> {
   const unread = absent.find(({ topicId }) => !orphanIds.has(topicId));
   if (unread !== undefined)
     throw new MoldauError('TOPIC_AUTHORIZATION_FAILED', `the source's login may not read topic ${unread.name}`);
-  return { ...times, topics: cut.topics, positions, others, orphanIds: [...orphanIds] };
+  return { ...cut, timeMs: Math.min(timeMs, pointMs), askedMs, positions, others, orphanIds: [...orphanIds] };
 }
 
 /** Returns the originals that have positions or schemas, and are not in the cut. */

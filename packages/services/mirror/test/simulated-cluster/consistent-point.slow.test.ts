@@ -1,27 +1,14 @@
 import { randomInteger } from '@moldau/base';
 import { sampled } from '@moldau/sim-host/test-tier';
 import { expect, test } from 'vitest';
-import {
-  createLink,
-  drill,
-  failBack,
-  findSplits,
-  planFailback,
-  type RecoveryPoint,
-  repairCopies,
-} from '../../src/index.ts';
+import { createLink, drill, findSplits, type RecoveryPoint, repairCopies } from '../../src/index.ts';
 import { offsetsOf } from '../../src/sync/groups/group-commits.ts';
 import { BANK_TOPICS, Bank, committedIn, PARTITIONS } from './bank.ts';
 import { COMPACTED } from './ledger.ts';
 import { CALL, LINK, MirrorWorld, Site } from './mirror-world.ts';
+import { book, destroyEast, hasPoint, mirrored, reverse } from './point-stories.ts';
 
 const SEEDS = Array.from({ length: 60 }, (_, index) => index + 1);
-
-const hasPoint = async (world: MirrorWorld): Promise<boolean> => (await world.status()).pointSeconds !== undefined;
-
-function destroyEast(world: MirrorWorld): void {
-  for (const machine of world.east.machines) machine.losePower();
-}
 
 test.each(sampled(SEEDS, 3))('consistent point: seed %i destroys the source under load', (seed) =>
   MirrorWorld.run({ seed, brokers: seed % 3 === 0 ? 1 : 3 }, async (world) => {
@@ -64,28 +51,6 @@ test.each(sampled(SEEDS, 3))('consistent point: seed %i destroys the source unde
   }),
 );
 
-/** A mirror of the topics `a` and `b`, which has a point after one transaction. */
-async function mirrored(world: MirrorWorld, configs: Record<string, string> = {}) {
-  await world.east.admin.createTopics(['a', 'b', 'plain'].map((name) => ({ name, partitions: 1, configs })));
-  await world.link();
-  const copier = world.copier();
-  const producer = world.east.producer({ transactionalId: 't' });
-  const commit = (value: string, topics = ['a', 'b']) =>
-    producer.transaction(async (transaction) => {
-      for (const topic of topics) await transaction.send(topic, { key: 'k', value });
-    });
-  await commit('first');
-  await world.until('there is a point', () => hasPoint(world));
-  /** Stops the point, while `a` is copied: a transaction has a part in a topic that is not copied. */
-  const stall = async (): Promise<void> => {
-    await world.west.admin.alterConfigs([{ type: 'topic', name: 'b', setting: 'mirror.state', value: 'stopped' }]);
-    await commit('second');
-    await world.untilCopied('a');
-    await world.sleep(1_000);
-  };
-  return { copier, commit, stall };
-}
-
 test('consistent point: clusters that demand logins have one at once', () =>
   MirrorWorld.run({ hasLogins: true, brokers: 3 }, async (world) => {
     const { stall } = await mirrored(world);
@@ -123,28 +88,6 @@ test('consistent point: what is copied beyond it is hidden, saved and reported, 
     world.copier('back', west, east);
     await world.until('the old source follows', async () => String(await east.read('a')).endsWith('own'));
   }));
-
-async function reverse(world: MirrorWorld, from: Site, to: Site) {
-  const back = world.clusters(from, to);
-  const wanted = { name: LINK, sourceAddresses: from.kafka, sourceProfile: '' };
-  return await failBack(back, await planFailback(back, wanted, CALL), CALL);
-}
-
-/** Books the next input in one transaction, as a stream application does. */
-async function book(site: Site, value: string, offset: bigint): Promise<void> {
-  await site.send('plain', [value]);
-  await using producer = site.producer({ transactionalId: 'clerk' });
-  await using consumer = site.client.consumer({
-    group: 'clerk',
-    topics: ['plain'],
-    autoCommit: false,
-  });
-  await consumer[Symbol.asyncIterator]().next();
-  await producer.transaction(async (transaction) => {
-    for (const topic of ['a', 'b']) await transaction.send(topic, { key: 'k', value });
-    await transaction.commitOffsets(consumer, [{ topic: 'plain', partition: 0, offset, metadata: value }]);
-  });
-}
 
 const LATE_COMPACTION = { 'cleanup.policy': 'compact', 'min.compaction.lag.ms': '600000' };
 
@@ -326,7 +269,7 @@ test('consistent point: a deleted original holds up nothing, and its copy can be
     expect(await world.west.read('b')).toEqual(['0 first', '2 second']);
   }));
 
-test('consistent point: a mirror without transactions has none', () =>
+test('consistent point: a mirror without transactions shows none', () =>
   MirrorWorld.run({}, async (world) => {
     await world.east.admin.createTopics([{ name: 'plain', partitions: 1 }]);
     await world.link();

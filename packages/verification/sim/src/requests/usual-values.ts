@@ -74,6 +74,7 @@ const BY_NAMES: Readonly<Record<string, Usual>> = {
   'AlterMirrorPoint.number': (_, { random }) => oneOf(random, [1, 2, 3]),
   'AlterMirrorPoint.stableOffset AlterMirrorPoint.endOffset': (f) => f.offset,
   'AlterMirrorPoint.releasedTopicIds': () => [],
+  'AlterMirrorPoint.leftOutTopics': () => [],
   'AlterMirror.turn': (_, { random }) => oneOf(random, [0, 1, 2]),
   'AlterMirror.generation': (_, { wallMs }) => Math.floor(wallMs),
 

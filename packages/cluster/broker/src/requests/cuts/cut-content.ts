@@ -5,6 +5,7 @@ import {
   type ClusterImage,
   isInScope,
   isInternalTopic,
+  type MirrorPoint,
   markKey,
   matchesPattern,
   type TopicImage,
@@ -37,16 +38,20 @@ export interface Noted extends Omit<CutNotes, 'marks'> {
 export function selectionOf(image: ClusterImage, { access, request }: CutCaller): Selection {
   enforce(access.unconfirmedRejection());
   const named = new Set(request.topicIds);
-  const scope = request.isCheck ? undefined : request.scope;
   const [read, described]: [TopicImage[], TopicImage[]] = [[], []];
   for (const topic of image.topics.values()) {
     const { name, topicId } = topic;
-    const isScoped = isInScope(scope, name);
+    const isScoped = isInScope(request.scope, name);
     if ((isScoped || (named.has(topicId) && !isInternalTopic(name))) && access.allows('consume', name))
-      read.push(topic);
+      read.push(request.isCheck && !named.has(topicId) ? withLeaders(topic) : topic);
     if (isScoped && access.allows('describeTopic', name)) described.push(topic);
   }
   return { read, described };
+}
+
+/** A mirror without transactions must not wait for a partition that is offline. */
+function withLeaders(topic: TopicImage): TopicImage {
+  return { ...topic, partitions: topic.partitions.filter(({ leader }) => leader !== NO_LEADER) };
 }
 
 export function isEmpty({ read, described }: Selection): boolean {
@@ -98,15 +103,27 @@ export function cutOf(image: ClusterImage, noted: Noted, caller: CutCaller): Cut
   const named = new Set(topicIds);
   // No hold stops the markers in this cluster's own copies. Their consistent points stand for it.
   const points = [...image.mirrorPoints.values()];
+  const used = new Set<MirrorPoint>();
   const topics = read.flatMap((topic) => {
     const marks = ofLeaders(topic, noted.marks.get(topic.topicId) ?? []).map((mark) => {
       const key = markKey({ topicId: topic.topicId, partition: mark.partition });
-      return { ...mark, ...points.map((point) => point.marks.get(key)).find(Boolean) };
+      const point = points.find((each) => each.marks.has(key));
+      if (point !== undefined) used.add(point);
+      return { ...mark, ...point?.marks.get(key) };
     });
     return named.has(topic.topicId) || marks.some((mark) => mark.hasTransactions) ? cutTopic(topic, marks) : [];
   });
   const positions = [...noted.positions, ...points.flatMap((point) => [...point.positions.values()])];
-  return { topics, positions: positionsFor(caller, described, positions) };
+  if (!isCheck && used.values().some(({ number }) => number === 0))
+    throw cutFailure('it has copies whose own mirror has no consistent point yet');
+  return {
+    topics,
+    positions: positionsFor(caller, described, positions),
+    pointMs: used.size === 0 ? undefined : Math.min(...used.values().map(({ timeMs }) => timeMs)),
+    leftOutTopics: [...used]
+      .flatMap(({ leftOutTopics }) => leftOutTopics)
+      .filter((name) => isInScope(caller.request.scope, name) && caller.access.allows('describeTopic', name)),
+  };
 }
 
 /** Returns the answers by partition. @throws RequestError unless each is from the present leader */

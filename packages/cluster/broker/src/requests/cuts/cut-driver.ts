@@ -4,7 +4,7 @@
  */
 import { checkCount, RequestError, sleep } from '@moldau/base';
 import { allowsMirrorPoints, type ClusterImage } from '@moldau/metadata';
-import type { Cut, CutRequest } from '@moldau/proto';
+import { Cut, type CutRequest } from '@moldau/proto';
 import type { Access } from '../../access/authorization/access.ts';
 import { CutAttempt, type CutParts } from './cut-attempt.ts';
 import { type CutCaller, checkLeaders, coordinatorTopics, cutOf, type Selection, selectionOf } from './cut-content.ts';
@@ -50,7 +50,7 @@ export class CutDriver {
     const lists = [topicIds, scope?.topics, scope?.excludedTopics, scope?.groups, scope?.excludedGroups];
     const itemCount = lists.reduce((sum, list) => sum + (list?.length ?? 0), 0);
     checkCount(itemCount, ITEMS_MAX, 'topics and groups');
-    if (isCheck && topicIds.length === 0) return { topics: [], positions: [] };
+    if (isCheck && itemCount === 0) return Cut.create({});
     if (this.#callers >= CALLERS_MAX) throw cutFailure(`${CALLERS_MAX} requests already wait for a cut`);
     this.#callers++;
     try {

@@ -36,6 +36,6 @@ test('cuts: what a caller may not see is left out, without an audit event', asyn
   });
   expect(await ask(true)).toMatchObject({ topics: [{ name: 'read' }], positions: [] });
   await world.setAcls([]);
-  expect(await ask(false)).toEqual({ topics: [], positions: [] });
+  expect(await ask(false)).toEqual({ topics: [], positions: [], leftOutTopics: [] });
   expect(world.audit()).toHaveLength(auditCount);
 });

@@ -20,9 +20,9 @@ async function afterCommit(seed: string) {
 test('cuts: need level 19, which a check without topics tells at any broker', async () => {
   const world = await CutWorld.create('level');
   world.network.partition('broker-2', 'controller');
-  expect(await world.ask({ isCheck: true }, 2)).toEqual({ topics: [], positions: [] });
+  expect(await world.ask({ isCheck: true, scope: undefined }, 2)).toMatchObject({ topics: [], positions: [] });
   expect(await world.ask({}, 2)).toMatch(/^retriable NOT_COORDINATOR: .* lowest id/);
-  expect(await world.ask()).toEqual({ topics: [], positions: [] });
+  expect(await world.ask()).toMatchObject({ topics: [], positions: [] });
   world.controller.setMetadataVersion(18);
   await world.run(100);
   for (const isCheck of [true, false]) expect(await world.ask({ isCheck })).toMatch(/^UNSUPPORTED_VERSION: .*level 19/);
@@ -116,7 +116,9 @@ test('cuts: fail while a new leader does not know its high watermark', async () 
   await world.run(50);
   world.controller.moveLeader(topicId, 0, 1);
   await world.run(500);
-  expect(await world.ask({ isCheck: true, topicIds: [topicId] })).toMatch(/^retriable .*: c-0 has a new leader/);
+  expect(await world.ask({ isCheck: true, scope: undefined, topicIds: [topicId] })).toMatch(
+    /^retriable .*: c-0 has a new leader/,
+  );
 });
 
 test('cuts: a partition without a leader fails only its own callers, and begins no hold', async () => {
@@ -124,6 +126,7 @@ test('cuts: a partition without a leader fails only its own callers, and begins 
   world.controller.createTopic('dead', [[4]]);
   await world.run(100);
   expect(await world.ask()).toMatch(/^retriable .*: dead-0 has no leader/);
+  expect(namesIn(await world.cut({ isCheck: true }))).toEqual(['a', 'b']);
   expect(world.holds).toEqual([]);
   const outcomes = await world.settle(Promise.all([world.send(), world.send(scoped({ topics: ['a'] }))]));
   expect(outcomes).toMatchObject([expect.stringContaining('dead-0'), { topics: [{ name: 'a' }] }]);

@@ -96,3 +96,15 @@ export async function commitMarked(
     return outcome ?? 'stored';
   });
 }
+
+/** Whether the coordinator would refuse one of these changes, because the group is used in the target. Nothing is stored. */
+export async function wouldRefuse(
+  target: Client,
+  groupId: string,
+  changes: readonly OffsetChange[],
+  call: Call,
+): Promise<boolean> {
+  // The coordinator compares the expected offset last, and no group has this one.
+  const futile = changes.map((change) => ({ ...change, before: { ...change, offset: -2n } }));
+  return (await commitMarked(target, { groupId, guard: undefined }, futile, call)).some((it) => it !== 'changed');
+}

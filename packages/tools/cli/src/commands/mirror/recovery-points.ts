@@ -67,9 +67,11 @@ export async function showFailover(
 export function notePoint(context: Context, points: readonly RecoveryPoint[]): void {
   const consistentMs = points.reduce((last, it) => Math.max(last, it.consistentMs ?? 0), 0);
   if (consistentMs > 0) context.note(`transactions continue from the consistent point of ${timeText(consistentMs)}`);
-  for (const [topic, why] of new Map(points.map((it) => [it.topic, it.offPoint])))
-    if (why !== undefined)
-      context.warn(`transactions may be split, since topic ${topic} is off the consistent point: ${why}`);
+  for (const [why, same] of Map.groupBy(points, ({ offPoint }) => offPoint)) {
+    const topics = [...new Set(same.map(({ topic }) => topic))];
+    const subject = topics.length === 1 ? `topic ${topics[0]} is` : `topics ${someNames(topics)} are`;
+    if (why !== undefined) context.warn(`transactions may be split, since ${subject} off the consistent point: ${why}`);
+  }
 }
 
 /** The counts are offsets: only when there are none, the number of records is known too. */
