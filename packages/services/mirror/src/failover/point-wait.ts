@@ -32,7 +32,7 @@ export async function awaitStoredPoint(
   let cut: Cut | undefined;
   for (;;) {
     const { number, marks } = await readPoint(target, link, call);
-    if (number === 0) return undefined;
+    if (number === 0 && marks.length === 0) return undefined;
     const ends = new Map(marks.map((mark) => [markKey(mark), mark.endOffset]));
     let why: string;
     try {

@@ -123,7 +123,9 @@ export class PointKeeper {
   /** Resolves when the point has all that the source has now. A position that is copied then is not ahead of its results. */
   async awaitPresent(): Promise<void> {
     const sinceMs = this.#nowMs;
-    while (this.#point?.number !== 0 && this.#reachedMs <= sinceMs) {
+    // A cut with transactions that waits may become the first point.
+    const holds = (): boolean => this.#point?.number !== 0 || this.#waiting.some(({ topics }) => topics.length > 0);
+    while (holds() && this.#reachedMs <= sinceMs) {
       this.#lookAtMs = -Infinity;
       await abortable(this.#changed.promise, this.#call.signal);
     }

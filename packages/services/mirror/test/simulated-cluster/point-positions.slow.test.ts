@@ -60,8 +60,12 @@ async function work(world: MirrorWorld, site: Site): Promise<unknown[]> {
 async function holdPoint(world: MirrorWorld): Promise<void> {
   await changeLink(world.west.client, LINK, { bytesPerSecondMax: 10_000 }, CALL);
   await world.sleep(2_000);
-  await using producer = world.east.producer({ compression: 'none' });
-  for (let count = 0; count < 100; count++) await producer.send('b', { value: 'x'.repeat(10_000) });
+  await addBacklog(world, 100);
+}
+
+async function addBacklog({ east }: MirrorWorld, seconds: number): Promise<void> {
+  await using producer = east.producer({ compression: 'none' });
+  for (let count = 0; count < seconds; count++) await producer.send('b', { value: 'x'.repeat(10_000) });
 }
 
 async function reverse(world: MirrorWorld): Promise<void> {
@@ -91,6 +95,27 @@ test.each([
     expect([await work(world, west), await offsetOf(west)]).toEqual([['two'], 0]);
   }),
 );
+
+test('positions: none is copied beyond the first point before it is stored', () =>
+  MirrorWorld.run({}, async (world) => {
+    const { east, west } = world;
+    await east.admin.createTopics([...OUTPUTS, 'input'].map((name) => ({ name, partitions: 1 })));
+    await east.send('input', ['one']);
+    await work(world, east);
+    await east.send('input', ['two']);
+    await addBacklog(world, 45);
+    await world.link({ bytesPerSecondMax: 10_000 });
+    world.copier();
+    await world.untilCopied('input');
+    await world.sleep(1_000);
+    await addBacklog(world, 100);
+    await work(world, east);
+    await expect(world.failOver(false)).rejects.toThrow('nothing was failed over');
+    await world.until('there is a point', async () => (await world.status()).pointSeconds !== undefined);
+    destroy(east);
+    expect(isClaimed(await world.failOver(true))).toBe(true);
+    expect(await work(world, west)).toContain('two');
+  }));
 
 test.each([
   { isPlanned: true, hasBegun: false },
