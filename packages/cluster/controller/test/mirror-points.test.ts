@@ -116,12 +116,13 @@ const move = (fields: Partial<MirrorMove>) => ({ move: MirrorMove.create({ timeo
 
 test('mirror points: the sample of level 19 is applied, and a snapshot keeps it', () => {
   const sample =
-    '0801 1230 ea012d 0a026472 120170 2007 28e807 320b 0a0154 1001 1802 2003 2804 3a0d 0a0167 120154 1801 2005 2a016d 4203 0a0155';
+    '0801 1233 ea0130 0a026472 120170 2007 28e807 320b 0a0154 1001 1802 2003 2804 3a0d 0a0167 120154 1801 2005 2a016d 4203 0a0155 52016c';
   const { records } = decodeBatch(Buffer.from(sample.replaceAll(' ', ''), 'hex'));
   const image = decodeSnapshot(encodeSnapshot(apply(new Target().image, records)));
   expect(alterMirrorPoint(image, AlterMirrorPointRequest.create(MIRROR)).respond(0)).toMatchObject({
     number: 7,
     timeMs: 1000,
+    leftOutTopics: ['l'],
     marks: [{ topicId: 'T', partition: 1, startOffset: 2, stableOffset: 3, endOffset: 4 }],
     positions: [{ groupId: 'g', topicId: 'T', partition: 1, offset: 5, metadata: 'm' }],
   });
