@@ -17,6 +17,8 @@ export async function followSimpleAdvice(stage: Stage, copiers: Copiers, { side,
   for (const line of (out + err).split('\n')) {
     if (line.includes('moldau mirror run')) copiers.ensure(side);
     if (line.includes('is paused')) await startCommand(stage, side, 'mirror resume dr').ended;
+    const [, queue] = /queue (\S+) in .*keeps its own state.*run moldau group delete/.exec(line) ?? [];
+    if (queue !== undefined) await deleteQueue(stage, side, queue);
     if (line.includes('than the source, by these ACLs')) await deleteAcls(stage, side, line);
     if (line.includes('Remove them in the source too')) await deleteAcls(stage, otherSide(side), line);
     if (/users were removed.*Remove them in the source too/.test(line)) await deleteUsers(stage, otherSide(side), line);
@@ -40,6 +42,12 @@ export async function followAdvice(stage: Stage, copiers: Copiers, command: Comm
     const advised = startCommand(stage, words.startsWith('topic') ? otherSide(side) : side, line);
     await followSimpleAdvice(stage, copiers, await advised.ended);
   }
+}
+
+/** The command is refused while workers still use the queue there. */
+async function deleteQueue(stage: Stage, side: Side, queue: string): Promise<void> {
+  stage.note('advice is followed: a queue is deleted', `${queue} in ${side}`);
+  await startCommand(stage, side, `group delete ${queue}`).ended;
 }
 
 async function deleteAcls(stage: Stage, side: Side, line: string): Promise<void> {

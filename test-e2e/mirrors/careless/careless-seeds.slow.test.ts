@@ -12,7 +12,7 @@ const SEEDS = (SELECTED ?? `1-250,${FIRST_BUSY_SEED}-${FIRST_BUSY_SEED + 249}`).
   const [first = 1, last = first] = range.split('-').map(Number);
   return Array.from({ length: last - first + 1 }, (_, index) => first + index);
 });
-const FIXED = [8, 16, 35, 110, 166, 217, 255, 272, 283, 317, 351, 357, 584, 1001, 1002, 1005, 1053];
+const FIXED = [8, 16, 35, 110, 166, 217, 255, 272, 283, 317, 351, 357, 584, 1001, 1002, 1005, 1053, 1236];
 /** Seeds in which every command is refused would pass all checkers. */
 const REQUIRED = [
   'mirror failover ends with 0',
