@@ -129,6 +129,8 @@ export const ERROR_CODES = {
   REBOOTSTRAP_REQUIRED: { code: 129, retriable: false },
   SHARE_SESSION_LIMIT_REACHED: { code: 133, retriable: true },
   GROUP_DELETION_FAILED: { code: 134, retriable: false },
+  // Not one of Kafka's. It answers only requests that name the state that they expect, which Kafka's cannot.
+  CONFLICT: { code: 10_000, retriable: false },
 } as const;
 
 export type ErrorCode = keyof typeof ERROR_CODES;

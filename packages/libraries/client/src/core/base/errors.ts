@@ -22,7 +22,7 @@ import {
  * - `BAD_RECORD`: a codec or a schema rejected a record, or a part of it is not bytes.
  * - `INCOMPATIBLE_SCHEMA`: the registry rejected the schema of a typed topic, because of its earlier versions.
  * - `QUEUE_FULL`: a declared queue takes no jobs, or no delayed ones, until workers have finished some. Nothing was stored.
- * - `CONFLICT`: a key does not have the version that the caller has named. Nothing was written.
+ * - `CONFLICT`: the caller has named a state, such as the version of a key, that has changed. Nothing was done.
  * - `JOB_FAILED`: the job of a request has failed for good. The message is the error of its handler.
  * - `TABLE_FULL`: the rows of a table need more memory than its limit.
  * - `LEASE_LOST`: a lease has ended before its function did, so another holder may have run meanwhile.
@@ -42,7 +42,6 @@ export type ClientErrorCode =
   | 'BAD_RECORD'
   | 'INCOMPATIBLE_SCHEMA'
   | 'QUEUE_FULL'
-  | 'CONFLICT'
   | 'JOB_FAILED'
   | 'TABLE_FULL'
   | 'LEASE_LOST'
@@ -191,7 +190,6 @@ function isCodeRetriable(code: ClientErrorCode): boolean {
     case 'INCOMPATIBLE_SCHEMA':
     case 'LOG_TRUNCATED':
     case 'QUEUE_FULL':
-    case 'CONFLICT':
     case 'JOB_FAILED':
     case 'TABLE_FULL':
     case 'LEASE_LOST':
