@@ -699,6 +699,12 @@ importers:
       '@moldau/metadata':
         specifier: workspace:*
         version: link:../../cluster/metadata
+      '@moldau/records':
+        specifier: workspace:*
+        version: link:../../foundation/records
+      '@moldau/schedules':
+        specifier: workspace:*
+        version: link:../../foundation/schedules
       '@moldau/settings':
         specifier: workspace:*
         version: link:../../foundation/settings

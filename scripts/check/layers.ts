@@ -133,7 +133,7 @@ export const LAYERS: Readonly<Record<string, Layer>> = {
     npm: [],
     tests: ['broker', 'controller'],
   },
-  'admin-plans': { workspace: ['base', 'client', 'metadata', 'settings'], npm: [] },
+  'admin-plans': { workspace: ['base', 'client', 'metadata', 'records', 'schedules', 'settings'], npm: [] },
   streams: { workspace: ['base', 'client', 'host', 'records'], npm: ['level'] },
   connect: {
     workspace: ['base', 'client', 'host', 'http', 'metadata', 'registry-client', 'schemas', 'settings'],

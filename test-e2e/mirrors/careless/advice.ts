@@ -47,7 +47,7 @@ export async function followAdvice(stage: Stage, copiers: Copiers, command: Comm
 /** The command is refused while workers still use the queue there. */
 async function deleteQueue(stage: Stage, side: Side, queue: string): Promise<void> {
   stage.note('advice is followed: a queue is deleted', `${queue} in ${side}`);
-  await startCommand(stage, side, `group delete ${queue}`).ended;
+  await startCommand(stage, side, `group delete ${queue} --allow-internal`).ended;
 }
 
 async function deleteAcls(stage: Stage, side: Side, line: string): Promise<void> {

@@ -62,6 +62,7 @@ export { classOf, kindOf, numberOrKind } from './kind-of.ts';
 export { letterTopicsOf } from './letter-topics.ts';
 export { LogThrottle } from './log-throttle.ts';
 export { counter, gauge, type MetricSample, type MetricsSource } from './metrics.ts';
+export { aclSlip, nameSlip, quotaSlip, userSlip } from './name-slips.ts';
 export { nearestName } from './nearest-name.ts';
 export {
   type IdentityProvider,
@@ -74,7 +75,7 @@ export { type ClaimRules, type Claims, claimAt, judgeClaims } from './oauth/toke
 export * from './object-storage.ts';
 export { SINK_OFFSET_PREFIX, STREAMS_OFFSET_PREFIX } from './offset-marks.ts';
 export { partitionPoint } from './partition-point.ts';
-export { hasPlumbingSuffix, isPlumbingTopic, PLUMBING_SEGMENT_BYTES } from './plumbing-topics.ts';
+export { hasPlumbingSuffix, PLUMBING_SEGMENT_BYTES, plumbingOwner } from './plumbing-topics.ts';
 export type {
   ByteListener,
   ByteListenOptions,

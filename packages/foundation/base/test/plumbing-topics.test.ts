@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { isPlumbingTopic } from '../src/index.ts';
+import { plumbingOwner } from '../src/index.ts';
 
 const COMPACTED = { 'cleanup.policy': 'compact', 'segment.bytes': '1073741824', 'retention.ms': '604800000' };
 const CONNECT = { ...COMPACTED, 'segment.bytes': '16777216' };
@@ -28,7 +28,7 @@ const TOPICS = [
 ] as const;
 
 test.each(TOPICS)('plumbing topics: %s with %j: %s', (topic, _, expected) => {
-  expect(isPlumbingTopic(topic, (name, config) => TOPICS.find(([each]) => each === name)?.[1]?.[config])).toBe(
-    expected,
-  );
+  expect(
+    undefined !== plumbingOwner(topic, (name, config) => TOPICS.find(([each]) => each === name)?.[1]?.[config]),
+  ).toBe(expected);
 });

@@ -36,3 +36,4 @@ export { planQueuePurge, purgeQueue } from './queue-purge.ts';
 export { findQueue, findSchedules, jobRefusal, noQueue, noSchedule, topicOfQueue, topicsOf } from './queues.ts';
 export { type Copy, type CopySize, copyOf, sumOf, withSizes } from './replica-sizes.ts';
 export { planSeek, type Seek, type SeekTarget, type WantedSeek } from './seek-plan.ts';
+export { groupOwner, ownerText, refuseOwned } from './state-owners.ts';

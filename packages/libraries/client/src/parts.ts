@@ -20,6 +20,7 @@ export { findJob } from './admin/queues/job-admin.ts';
 export { queueRecords } from './admin/queues/queue-declarations.ts';
 export { createAcls, deleteAcls } from './admin/security/acl-admin.ts';
 export { declareLists, type OwnedRights, ownedRights } from './admin/security/cluster-file-admin.ts';
+export { refuseSlip } from './admin/security/new-names.ts';
 export { describeProxyTrust } from './admin/security/proxy-trust.ts';
 export { alterQuotas, quotaEntityOf, quotaEntityParts } from './admin/security/quota-admin.ts';
 export { alterTeams } from './admin/security/team-admin.ts';

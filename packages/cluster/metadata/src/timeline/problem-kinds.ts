@@ -92,6 +92,7 @@ const WARNINGS = [
   'replicas-share-host',
   'internal-topic-unsafe',
   'compaction-held',
+  'name-unmatched',
   'queue-holding',
   'jobs-failed',
   'source-closed',
@@ -172,9 +173,14 @@ export function dormantAfterMs(normalMs: number): number {
   return DORMANT_MS + (Number.isFinite(normalMs) ? normalMs : 0);
 }
 
-/** Whether one of Kafka's tools has made the group for a single run, or it only notes which dead letters were sent back. */
+/** Whether one of Kafka's tools has made the group for a single run, or it only keeps books. */
 export function isThrowawayGroup(groupId: string): boolean {
-  return /^((console|perf)-consumer-\d+|(console|perf)-share-consumer|moldau-resent-.+)$/.test(groupId);
+  return /^((console|perf)-consumer-\d+|(console|perf)-share-consumer)$/.test(groupId) || isBookkeepingGroup(groupId);
+}
+
+/** Whether the group only notes which dead letters were sent back. It reads nothing, so it has no lag. */
+export function isBookkeepingGroup(groupId: string): boolean {
+  return groupId.startsWith('moldau-resent-');
 }
 
 /** The contact is -1 where the answering node does not know it. */

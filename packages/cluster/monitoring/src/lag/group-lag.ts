@@ -5,6 +5,7 @@ import {
   dormantAfterMs,
   HEAP_BYTES_DEFAULT,
   HEAP_PERCENTS,
+  isBookkeepingGroup,
   normalWaitMs,
   type PartitionState,
   shareBytes,
@@ -138,6 +139,7 @@ export class GroupLag {
       return inTurn >= OFFSETS_PER_TURN;
     };
     for (const group of progress) {
+      if (isBookkeepingGroup(group.groupId)) continue;
       const { length } = group.offsets;
       if (group.idleMs > 0 && group.idleMs >= dormantAfterMs(normalWaitMs(image, group.groupId))) idle.push(group);
       else if (copied + length > this.#offsetsMax) skipped += length;

@@ -2,6 +2,7 @@
  * Finds the problems of brokers and partitions in the metadata. The active controller knows when each began, and the
  * timeline knows its cause. If the controller does not know the start, the time of the causing event is used.
  */
+
 import { durationText, getOrCreate, type NodeId, type PartitionId } from '@moldau/base';
 import {
   AffectedTopics,
@@ -30,6 +31,7 @@ import type { Subject } from '../timeline/subject.ts';
 import { heldCompactionProblems, unsafeConfigProblems } from './config-rules.ts';
 import { demotedProblems } from './demotion-rules.ts';
 import { sharedHostProblems, splitUnitProblems } from './machine-rules.ts';
+import { unmatchedNameProblems } from './name-rules.ts';
 
 /**
  * An event that is this much older than a problem is not its cause. The margin allows for clocks that differ between
@@ -75,6 +77,7 @@ export function metadataProblems(sources: ProblemSources, subject: Selection): C
     ...splitUnitProblems(sources.image),
     ...unsafeConfigProblems(sources.image, subject),
     ...heldCompactionProblems(sources.image, subject),
+    ...unmatchedNameProblems(sources.image),
     ...ofBrokers(sources),
     ...demotedProblems(sources.image),
   ];

@@ -139,6 +139,7 @@ import { describeReports } from './reports/report-admin.ts';
 import type { ReportList } from './reports/report-types.ts';
 import { checkAccess, createAcls, deleteAcls, describeAcls } from './security/acl-admin.ts';
 import type { AccessCheck, AccessDecision, Acl, AclFilter, NewAcl } from './security/acl-types.ts';
+import { checkNewAcls, checkNewMembers, checkNewQuotas } from './security/new-names.ts';
 import { alterQuotas, describeQuotas } from './security/quota-admin.ts';
 import type { QuotaAlteration, QuotaDescription, QuotaEntity } from './security/quota-types.ts';
 import { alterTeams, describeTeams, type TeamMembership, type TeamsDescription } from './security/team-admin.ts';
@@ -549,6 +550,7 @@ export class Admin {
   /** Sets and removes quotas. All changes of one entity succeed or fail together. @throws MoldauError INVALID_REQUEST */
   async alterQuotas(changes: readonly QuotaAlteration[], options: ChangeOptions = {}): Promise<void> {
     this.#checkChange('alterQuotas', options, CHANGE_OPTIONS);
+    checkNewQuotas(changes);
     await alterQuotas(this.#source, changes, options);
   }
 
@@ -756,9 +758,14 @@ export class Admin {
     await updateFeatures(this.#source, name, level, options);
   }
 
-  /** Creates ACLs. One that exists is no error. @throws MoldauError SECURITY_DISABLED, INVALID_REQUEST */
+  /**
+   * Creates ACLs. One that exists is no error.
+   *
+   * @throws MoldauError SECURITY_DISABLED, INVALID_REQUEST; INVALID_ARGUMENT for a name that would match nothing
+   */
   async createAcls(acls: readonly NewAcl[], options: AdminOptions = {}): Promise<void> {
     this.#checkChange('createAcls', options, CALL_OPTIONS);
+    checkNewAcls(acls, { hasOtherTypes: this.#source.isKafka });
     await createAcls(this.#source, acls, options);
   }
 
@@ -787,6 +794,7 @@ export class Admin {
    */
   async addTeamMembers(memberships: readonly TeamMembership[], options: ChangeOptions = {}): Promise<void> {
     this.#checkChange('addTeamMembers', options, CHANGE_OPTIONS);
+    checkNewMembers(memberships);
     await alterTeams(this.#source, 'additions', memberships, options);
   }
 

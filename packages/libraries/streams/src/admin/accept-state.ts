@@ -15,7 +15,7 @@ export function offsetsToAccept({ applicationId, group, topics }: ApplicationDes
   );
   if (lacking.length === 0) return offsets;
   const names = lacking.map(({ topic }) => topic).join(', ');
-  const advice = `set them with "moldau group seek ${applicationId} --topics TOPIC --to PLACE"`;
+  const advice = `set them with "moldau group seek ${applicationId} --topics TOPIC --to PLACE --allow-internal"`;
   throw new MoldauError('NO_COMMITTED_OFFSET', `application ${applicationId} lacks offsets of ${names}: ${advice}`);
 }
 

@@ -34,7 +34,7 @@ export function partedText(applicationId: string, parted: readonly PartedOffset[
     .slice(0, NAMED_COUNT_MAX)
     .map(({ topic, partition, fault }) => `the offset of ${topic}/${partition} ${fault}`);
   const rest = parted.length > named.length ? `, and ${parted.length - named.length} more have changed` : '';
-  const how = `set the offsets with "moldau group seek ${applicationId}"`;
+  const how = `set the offsets with "moldau group seek ${applicationId} --allow-internal"`;
   return `its stores have state, but ${named.join(', ')}${rest}, so records would count twice or never. ${remedyText(applicationId, how)}`;
 }
 

@@ -47,7 +47,7 @@ export class SourceHistory implements HistoryCheck {
       const error = noteLoss(
         recreatedAtMs,
         reason,
-        `set the offsets of ${topic} with "moldau group seek ${applicationId}"`,
+        `set the offsets of ${topic} with "moldau group seek ${applicationId} --allow-internal"`,
       );
       if (error !== undefined) throw error;
     }

@@ -13,7 +13,7 @@ import { Name } from '../parts/name.tsx';
 import { NameList } from '../parts/name-list.tsx';
 import { Page } from '../parts/page.tsx';
 import { StateBadge } from '../parts/state-badge.tsx';
-import { Empty, Loaded } from '../parts/states.tsx';
+import { Empty, Loaded, Note } from '../parts/states.tsx';
 import { Stat, Stats } from '../parts/stats.tsx';
 import { Table } from '../parts/table.tsx';
 import { ProblemsOf } from '../problems/problems-of.tsx';
@@ -21,6 +21,7 @@ import { QueuesTable } from '../queues/queues-table.tsx';
 import { navigate } from '../state/navigation.ts';
 import type { PageProps } from '../state/page-props.ts';
 import { formatCount, formatRecordCount, formatSeconds, NONE, pluralize } from '../text/format.ts';
+import { visible } from '../text/visible.ts';
 import { RecentEvents } from '../timeline/recent-events.tsx';
 import { groupPath } from './group-path.ts';
 import { ResetOffsets } from './reset-offsets.tsx';
@@ -37,7 +38,7 @@ export function GroupPage({ name }: PageProps) {
         load.data && (
           <>
             <FlowLink kind="group" name={name} />
-            <Actions group={load.data} />
+            {load.data.owner === undefined && <Actions group={load.data} />}
           </>
         )
       }
@@ -46,6 +47,7 @@ export function GroupPage({ name }: PageProps) {
       <Loaded load={load}>
         {(group) => (
           <>
+            {group.owner && <Note tone="plain">{visible(group.owner.message)}</Note>}
             <Stats>
               <Stat label="Lag in records" knownAtMs={knownAtMs(group, 'lag_records')} detail={offsetsOf(group)}>
                 {recordsOf(group)}

@@ -3,6 +3,7 @@ import { CLUSTER } from '../api/request.ts';
 import { topicLink } from '../api/topic-paths.ts';
 import { useGet } from '../api/use-load.ts';
 import { useTrendColumn } from '../charts/lag-trend.tsx';
+import { Badge } from '../parts/badge.tsx';
 import { Gaps } from '../parts/gaps.tsx';
 import { Name } from '../parts/name.tsx';
 import { NameList } from '../parts/name-list.tsx';
@@ -35,9 +36,15 @@ export function GroupsTable({ topic }: { readonly topic?: string }) {
               {
                 title: 'Name',
                 value: (group) => group.consumer_group_id,
-                cell: ({ consumer_group_id: id }) => (
+                cell: ({ consumer_group_id: id, owner }) => (
                   <>
                     <Name href={link`/groups/${id}`}>{id}</Name>
+                    {owner && (
+                      <>
+                        {' '}
+                        <Badge>Internal</Badge>
+                      </>
+                    )}
                     <ProblemBadge kind="group" name={id} />
                   </>
                 ),

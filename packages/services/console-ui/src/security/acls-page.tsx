@@ -18,6 +18,7 @@ import { visible } from '../text/visible.ts';
 import type { Acl } from './acl-terms.ts';
 import { CheckAccess } from './check-access.tsx';
 import { CreateAcls } from './create-acls.tsx';
+import { SlipBadge } from './slip-badge.tsx';
 
 /** The page that lists all ACLs, or those of the principal that the page's address names. */
 export function AclsPage({ query }: PageProps) {
@@ -54,7 +55,16 @@ export function AclsPage({ query }: PageProps) {
             tools={principal !== '' && <a href="#/acls">Show all</a>}
             empty={<Empty title="No ACLs">An ACL allows or denies one operation of a principal on a resource.</Empty>}
             columns={[
-              { title: 'Principal', value: (acl) => acl.principal, cell: (acl) => <Name>{acl.principal}</Name> },
+              {
+                title: 'Principal',
+                value: (acl) => acl.principal,
+                cell: (acl) => (
+                  <>
+                    <Name>{acl.principal}</Name>
+                    <SlipBadge problem={acl.problem} />
+                  </>
+                ),
+              },
               {
                 title: 'Permission',
                 value: (acl) => acl.permission,

@@ -13,6 +13,7 @@ import { type Column, Table } from '../parts/table.tsx';
 import { useSession } from '../state/session.ts';
 import { amountOf } from '../text/form-values.ts';
 import { formatByteRate, NONE } from '../text/format.ts';
+import { SlipBadge } from './slip-badge.tsx';
 
 type Entity = QuotaData['entity'];
 type EntityType = Entity[number]['type'];
@@ -74,7 +75,12 @@ export function QuotasPage() {
               {
                 title: 'Applies to',
                 value: ({ entity }) => describe(entity),
-                cell: ({ entity }) => <EntityNames entity={entity} />,
+                cell: ({ entity, problem }) => (
+                  <>
+                    <EntityNames entity={entity} />
+                    <SlipBadge problem={problem} />
+                  </>
+                ),
               },
               ...QUOTAS.map(
                 ({ name, title, format }): Column<QuotaData> => ({

@@ -11,6 +11,7 @@ import { Empty, Loaded } from '../parts/states.tsx';
 import { Table } from '../parts/table.tsx';
 import { queryOf } from '../state/address.ts';
 import { useSession } from '../state/session.ts';
+import { SlipBadge } from './slip-badge.tsx';
 import { TeamMembers } from './team-members.tsx';
 
 /** The users that log in with a password, and the stored members of teams. */
@@ -38,7 +39,16 @@ export function UsersPage() {
             sortBy="Name"
             empty={<Empty title="No users">Those who log in with a certificate or a token need no entry here.</Empty>}
             columns={[
-              { title: 'Name', value: (user) => user.user_name, cell: (user) => <Name>{user.user_name}</Name> },
+              {
+                title: 'Name',
+                value: (user) => user.user_name,
+                cell: (user) => (
+                  <>
+                    <Name>{user.user_name}</Name>
+                    <SlipBadge problem={user.problem} />
+                  </>
+                ),
+              },
               { title: 'Mechanisms', value: (user) => user.credentials.map(({ mechanism }) => mechanism).join(', ') },
               {
                 title: 'Rights',

@@ -179,7 +179,6 @@ export async function writeRanges(
   { topic, partition, first }: { readonly topic: string; readonly partition: number; readonly first: bigint },
   ranges: readonly ResentRange[],
 ): Promise<void> {
-  // The lag of the group is then the number of letters since the last run.
   const offset = ranges.reduce((highest, { end }) => Math.max(highest, end), Number(first));
   try {
     await commit([{ topic, partition, offset: BigInt(offset), metadata: JSON.stringify(ranges) }]);
@@ -201,5 +200,5 @@ export function parseRanges(topic: string, metadata: string): readonly ResentRan
 }
 
 function forgetHint(topic: string): string {
-  return `npx moldau group delete ${resentGroupOf(topic)} forgets what was sent back`;
+  return `npx moldau group delete ${resentGroupOf(topic)} --allow-internal forgets what was sent back`;
 }

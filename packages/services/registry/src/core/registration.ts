@@ -1,6 +1,6 @@
 /** The decisions about a new version. Parsing and comparing schemas is slow, so `submissions.ts` does that between them. */
 import { isDeepStrictEqual } from 'node:util';
-import { quoted } from '@moldau/base';
+import { nameSlip, quoted } from '@moldau/base';
 import { contextOf, DEFAULT_CONTEXT } from '@moldau/registry-client';
 import type { SchemaForms } from '@moldau/schemas';
 import { contractOf, fitsContract, isPreferred, numberedMetadata } from './data-contract.ts';
@@ -131,6 +131,9 @@ export function comparisonsOf({ config, completed, live }: Proposal, only?: Vers
 export function checkAddable(state: RegistryState, { subject, content, id, isImport, isLenient }: Proposal): void {
   checkRuleSet(content.ruleSet, 'ruleSet');
   checkSubject(subject);
+  // An import copies what another registry has, and a subject that exists may have its readers.
+  const slip = isImport || state.versions(subject).length > 0 ? undefined : nameSlip('subject', subject);
+  if (slip !== undefined) throw new Rejection('invalidSubject', `Not registered: ${slip}.`);
   checkWritable(state, subject);
   if (isImport && id === undefined)
     throw notPermitted(`Subject ${quoted(subject)} is in import mode. Send an id, or set the mode READWRITE.`);

@@ -61,12 +61,12 @@ export function parseResource(text: string): Resource {
   return { resourceType, resourceName: name, patternType: 'literal' };
 }
 
-/** Accepts `ann` and `User:ann`. */
+/** Accepts `ann` and `User:ann`. A misspelt type stays as it is, so that such an ACL is refused, and can be deleted. */
 export function parsePrincipal(user: string): string {
-  return user.startsWith('User:') ? user : `User:${user}`;
+  return /^\s*user\s*:/i.test(user) ? user : `User:${user}`;
 }
 
 /** Accepts `ops` and `Group:ops`. */
 export function parseTeam(team: string): string {
-  return team.startsWith('Group:') ? team : `Group:${team}`;
+  return /^\s*group\s*:/i.test(team) ? team : `Group:${team}`;
 }

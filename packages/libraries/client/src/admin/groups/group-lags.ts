@@ -1,4 +1,5 @@
 import { getOrCreate } from '@moldau/base';
+import { topicOfResentGroup } from '@moldau/records';
 import { type PartitionName, partitionKey } from '../../core/base/partition-name.ts';
 import type { ClientParts } from '../../core/cluster/client-parts.ts';
 import type { CommittedOffset } from '../../core/cluster/coordinator/committed-offset.ts';
@@ -36,7 +37,7 @@ export async function withLags(
   const endOffsets = new Map([...offsets].map(([name, offset]) => [partitionKey(name), BigInt(offset)]));
   const described = groups.map(({ group: { committed: _, ...group }, rows }) => ({
     ...group,
-    partitions: rows.map((row) => withEnd(row, endOffsets.get(partitionKey(row)))),
+    partitions: rows.map((row) => withEnd(group.groupId, row, endOffsets.get(partitionKey(row)))),
   }));
   const timed = options.lagSeconds ? await withSeconds(source, described, survey) : described;
   return options.lagRecords ? await withRecords(timed, survey) : timed;
@@ -59,10 +60,12 @@ function rowsOf({ committed, members }: FoundGroup): GroupLag[] {
   );
 }
 
-function withEnd(row: GroupLag, endOffset: bigint | undefined): GroupLag {
+function withEnd(groupId: string, row: GroupLag, endOffset: bigint | undefined): GroupLag {
   const { committedOffset } = row;
   if (committedOffset === undefined || endOffset === undefined) return { ...row, endOffset };
-  return { ...row, endOffset, lag: endOffset > committedOffset ? endOffset - committedOffset : 0n };
+  // The group that remembers which dead letters were sent back reads nothing, so nothing waits for it.
+  const isBehind = endOffset > committedOffset && topicOfResentGroup(groupId) === undefined;
+  return { ...row, endOffset, lag: isBehind ? endOffset - committedOffset : 0n };
 }
 
 function keyOf(row: GroupLag): string {

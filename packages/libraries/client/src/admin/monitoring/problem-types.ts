@@ -49,6 +49,7 @@ export type ClusterProblemKind =
   | 'replicas-share-host'
   | 'internal-topic-unsafe'
   | 'compaction-held'
+  | 'name-unmatched'
   | 'unit-in-several-racks'
   | 'under-replicated'
   | 'storage-unavailable'

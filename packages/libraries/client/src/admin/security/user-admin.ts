@@ -3,6 +3,7 @@ import {
   type KnownOptions,
   SCRAM_ITERATIONS_MAX,
   SCRAM_ITERATIONS_MIN,
+  userSlip,
   utf8Encode,
 } from '@moldau/base';
 import {
@@ -21,6 +22,7 @@ import { type ClientPorts, cryptoOf } from '../../core/ports/ports.ts';
 import { askAnyBroker, changeCluster } from '../calls/admin-calls.ts';
 import { type AdminOptions, warnOfUnknown } from '../calls/admin-options.ts';
 import { throwRejected } from '../calls/item-outcomes.ts';
+import { refuseSlip } from './new-names.ts';
 
 const PASSWORD_OPTIONS: KnownOptions<keyof NewPassword> = {
   names: { name: true, password: true, mechanisms: true, iterations: true },
@@ -70,6 +72,7 @@ export async function setPassword(
     ({ outcome }) => !isUnknownUser(outcome),
   );
   throwRejectedUsers(found);
+  if (found.length === 0) refuseSlip(userSlip(user.name));
   const change = await passwordChange(source.ports, user, found[0]?.credentials ?? [], declaredBy);
   throwRejectedUsers((await changeCluster(source, ApiService.alterScramCredentials, change, options)).outcomes);
   return userOf(user.name, change.upsertions);

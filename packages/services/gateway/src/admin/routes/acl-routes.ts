@@ -1,4 +1,5 @@
 import { z } from '@hono/zod-openapi';
+import { aclSlip } from '@moldau/base';
 import type { Acl, AclFilter as Filter } from '@moldau/client';
 import type { Route } from '../../app/route.ts';
 import { adminRoute } from '../admin-route.ts';
@@ -129,5 +130,11 @@ function fieldsOf(acl: Acl): CreateAclRequest {
 function aclData(links: Links, acl: Acl): AclData {
   const fields = fieldsOf(acl);
   const self = `${links.url(['acls'])}?${new URLSearchParams(fields)}`;
-  return { kind: 'KafkaAcl', metadata: { self }, cluster_id: links.clusterId, ...fields };
+  return {
+    kind: 'KafkaAcl',
+    metadata: { self },
+    cluster_id: links.clusterId,
+    ...fields,
+    problem: aclSlip(acl, { hasOtherTypes: true }),
+  };
 }

@@ -7,6 +7,7 @@ import { toConstant } from '../constant-case.ts';
 import type { Links } from '../links.ts';
 import { allGroups } from '../lookups.ts';
 import { partitionRef } from '../outcomes.ts';
+import { checkNotOwned, InternalQuery } from '../owned-state.ts';
 import {
   AssignmentData,
   ConsumerData,
@@ -70,8 +71,12 @@ export function groupRoutes(): Route[] {
         path: GROUP,
         id: 'deleteConsumerGroup',
         summary: 'Delete a group without members, with its offsets',
+        query: InternalQuery,
       },
-      ({ admin, call, path }) => admin.deleteGroup(path.consumer_group_id, call),
+      async (request) => {
+        await checkNotOwned(request, { type: 'group', name: request.path.consumer_group_id });
+        await request.admin.deleteGroup(request.path.consumer_group_id, request.call);
+      },
     ),
     adminRoute(
       {

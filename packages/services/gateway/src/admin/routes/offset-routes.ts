@@ -7,6 +7,7 @@ import type { Route } from '../../app/route.ts';
 import { type AdminScope, adminRoute } from '../admin-route.ts';
 import { findPartitions, wantedPartition } from '../lookups.ts';
 import { outcomeOf, partitionName, type Rejections, rejectionsOf, throwIfAllRejected } from '../outcomes.ts';
+import { checkNotOwned, InternalQuery } from '../owned-state.ts';
 import { DeleteOffsetsRequest, ResetOffsetsRequest, ResetOffsetsResult } from '../shapes/group.ts';
 import { PartitionOutcomes } from '../shapes/resource.ts';
 import { GROUP } from './group-routes.ts';
@@ -19,11 +20,15 @@ export function offsetRoutes(): Route[] {
         path: `${GROUP}/offsets:reset`,
         id: 'resetOffsets',
         summary: 'Move a group without members, or show where it would go',
+        query: InternalQuery,
         body: ResetOffsetsRequest,
         response: ResetOffsetsResult,
         subject: ({ body }) => body,
       },
-      (request) => resetOffsets(request, request.path.consumer_group_id, request.body),
+      async (request) => {
+        await checkNotOwned(request, { type: 'group', name: request.path.consumer_group_id });
+        return await resetOffsets(request, request.path.consumer_group_id, request.body);
+      },
     ),
     adminRoute(
       {
@@ -31,11 +36,14 @@ export function offsetRoutes(): Route[] {
         path: `${GROUP}/offsets:delete`,
         id: 'deleteOffsets',
         summary: 'Delete committed offsets of topics that no member reads',
+        query: InternalQuery,
         body: DeleteOffsetsRequest,
         response: PartitionOutcomes,
         subject: ({ body }) => body,
       },
-      async ({ admin, call, path, body }) => {
+      async (request) => {
+        const { admin, call, path, body } = request;
+        await checkNotOwned(request, { type: 'group', name: request.path.consumer_group_id });
         const names = [
           ...new Map(body.partitions.map(partitionName).map((each) => [partitionKey(each), each])).values(),
         ];

@@ -7,6 +7,7 @@ import type { Route } from '../../app/route.ts';
 import { type AdminScope, adminRoute } from '../admin-route.ts';
 import type { Links } from '../links.ts';
 import { findTopic, partitionIn } from '../lookups.ts';
+import { checkNotOwned, InternalQuery } from '../owned-state.ts';
 import { gaps as gapsField, listOf } from '../shapes/resource.ts';
 import {
   CreateTopicRequest,
@@ -92,8 +93,17 @@ export function topicRoutes(): Route[] {
       },
     ),
     adminRoute(
-      { method: 'delete', path: TOPIC, id: 'deleteTopic', summary: 'Delete a topic with its records' },
-      ({ admin, call, path }) => admin.deleteTopics([path.topic_name], call),
+      {
+        method: 'delete',
+        path: TOPIC,
+        id: 'deleteTopic',
+        summary: 'Delete a topic with its records',
+        query: InternalQuery,
+      },
+      async (request) => {
+        await checkNotOwned(request, { type: 'topic', name: request.path.topic_name });
+        await request.admin.deleteTopics([request.path.topic_name], request.call);
+      },
     ),
     adminRoute(
       {
@@ -151,11 +161,15 @@ export function topicRoutes(): Route[] {
         path: `${TOPIC}/records:delete`,
         id: 'deleteRecords',
         summary: 'Delete the oldest records of partitions',
+        query: InternalQuery,
         body: DeleteRecordsRequest,
         response: DeletedRecords,
         subject: ({ body }) => body.partitions,
       },
-      (request) => deleteRecords(request, request.path.topic_name, request.body),
+      async (request) => {
+        await checkNotOwned(request, { type: 'topic', name: request.path.topic_name });
+        return await deleteRecords(request, request.path.topic_name, request.body);
+      },
     ),
   ];
 }

@@ -1,5 +1,5 @@
 /** Users with passwords, and quotas. */
-import { present } from '@moldau/base';
+import { present, quotaSlip, userSlip } from '@moldau/base';
 import { MoldauError, type QuotaEntity, type UserDescription } from '@moldau/client';
 import type { Route } from '../../app/route.ts';
 import { adminRoute } from '../admin-route.ts';
@@ -65,7 +65,7 @@ export function userRoutes(): Route[] {
         const quotas = await admin.describeQuotas({}, call);
         return links.list(
           'Quota',
-          quotas.map(({ entity, values }) => ({ entity: partsOf(entity), values })),
+          quotas.map(({ entity, values }) => ({ entity: partsOf(entity), values, problem: quotaSlip(entity) })),
         );
       },
     ),
@@ -91,6 +91,7 @@ function userData(links: Links, { name, credentials }: UserDescription): UserDat
   return {
     ...links.resource('User', 'users', name),
     user_name: name,
+    problem: userSlip(name),
     credentials: credentials.map(({ mechanism, iterations }) => ({
       mechanism: mechanism === 'scram-sha-256' ? 'SCRAM-SHA-256' : 'SCRAM-SHA-512',
       iterations,

@@ -21,6 +21,8 @@ const Operation = z.enum([
   'TWO_PHASE_COMMIT',
 ]);
 
+const problem = z.string().optional().openapi({ description: 'Why its name matches nothing.' });
+
 /** `POST ~/acls`; `POST ~/acls:batch` takes `{ data: [...] }`. */
 export const CreateAclRequest = z
   .strictObject({
@@ -36,7 +38,7 @@ export const CreateAclRequest = z
 export type CreateAclRequest = z.infer<typeof CreateAclRequest>;
 
 /** `GET ~/acls`. `DELETE ~/acls` has the same fields in its query, and returns the deleted ones. */
-export const AclData = z.object({ ...resource, ...CreateAclRequest.shape }).openapi('AclData');
+export const AclData = z.object({ ...resource, ...CreateAclRequest.shape, problem }).openapi('AclData');
 export type AclData = z.infer<typeof AclData>;
 
 /** A mistyped name is rejected: it would make a deletion select more. */
@@ -71,6 +73,7 @@ export const UserData = z
   .object({
     ...resource,
     user_name: z.string(),
+    problem,
     credentials: z.array(z.object({ mechanism: Mechanism, iterations: z.int() })),
   })
   .openapi('UserData');
@@ -99,7 +102,7 @@ const QuotaEntity = z
 
 /** `GET ~/quotas` */
 export const QuotaData = z
-  .object({ entity: QuotaEntity, values: z.record(z.string(), z.number()) })
+  .object({ entity: QuotaEntity, values: z.record(z.string(), z.number()), problem })
   .openapi('QuotaData');
 export type QuotaData = z.infer<typeof QuotaData>;
 

@@ -76,6 +76,10 @@ export const GroupSummary = z
     coordinator_id: z.int().nullable(),
     members_count: z.int().nullable(),
     topics: z.array(z.string()),
+    owner: z
+      .object({ kind: z.string(), message: z.string() })
+      .optional()
+      .openapi({ description: 'Whose state it holds. Such a group is not reset or deleted by hand.' }),
     lag: Long.nullable(),
     lag_seconds: LagSeconds,
   })

@@ -1,4 +1,4 @@
-import { firstRecords, type RecordPlace, sumOf } from '@moldau/admin-plans';
+import { firstRecords, groupOwner, ownerText, type RecordPlace, sumOf } from '@moldau/admin-plans';
 import { type Client, type GroupDescription, type GroupLag, type MoldauError, partitionKey } from '@moldau/client';
 import { silentLeaders } from '@moldau/client/parts';
 import type { AdminScope } from '../admin-route.ts';
@@ -78,7 +78,9 @@ export async function noteUnknownLag(
 export function groupSummary(group: GroupDescription, secondsOf: SecondsOf): GroupSummary {
   const committed = group.partitions.filter(({ committedOffset }) => committedOffset !== undefined);
   const topics = [...group.partitions.map(({ topic }) => topic), ...group.members.flatMap((member) => member.topics)];
+  const owner = groupOwner(group);
   return {
+    ...(owner && { owner: { kind: owner.kind, message: `This group ${ownerText(owner)}.` } }),
     consumer_group_id: group.groupId,
     state: toConstant(GroupState, group.state),
     protocol_type: group.protocolType,

@@ -1,5 +1,5 @@
 import type { Call } from '@moldau/admin-plans';
-import { hasPlumbingSuffix, isPlumbingTopic } from '@moldau/base';
+import { hasPlumbingSuffix, plumbingOwner } from '@moldau/base';
 import { type Admin, type Client, type ConfigDescription, PartialFailureError } from '@moldau/client';
 import type { Gaps } from './gaps.ts';
 
@@ -68,7 +68,7 @@ export async function cleanupPolicies(
 /** Returns whether a topic is internal or plumbing; null if that depends on configs which are unknown. */
 export function plumbingTest(known: ReadonlyMap<string, Policy>): (topic: string) => boolean | null {
   return (topic) => {
-    if (isPlumbingTopic(topic, (name, config) => known.get(name)?.[config])) return true;
+    if (plumbingOwner(topic, (name, config) => known.get(name)?.[config]) !== undefined) return true;
     return hasPlumbingSuffix(topic) && !known.has(topic) ? null : false;
   };
 }

@@ -70,7 +70,7 @@ export const QUEUE_SYNC: StateSync = {
       ...when(
         stale.length > 0,
         `the source does not show these queues, and this cluster still has their state: ${someNames(stale)}`,
-        'if they were deleted, run moldau group delete here too',
+        'if they were deleted, run moldau group delete --allow-internal here too',
       ),
       ...found.problems.flatMap(({ groupId, text }) =>
         when(true, `queue ${groupId}: ${text}`, 'run moldau mirror check later, as a user who may describe the group'),
@@ -185,7 +185,7 @@ async function copyQueue(
   if (before?.isMirrored === false) {
     if (isCopied) return undefined;
     const text =
-      'it was used or reset in this cluster, and keeps its own state. To follow the source again, stop its workers here and run moldau group delete';
+      'it was used or reset in this cluster, and keeps its own state. To follow the source again, stop its workers here and run moldau group delete --allow-internal';
     return { text, severity: Math.min(before.startOffset, wanted.startOffset) >= end ? 'harmless' : 'loss' };
   }
   // The target has jobs that the source has lost, and they stay finished.

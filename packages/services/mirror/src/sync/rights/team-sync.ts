@@ -26,13 +26,12 @@ export function syncTeams(clusters: Clusters, round: SyncRound, call: Call): Pro
 async function copyTeams(clusters: Clusters, round: ItemRound<MirroredTeams>, call: Call): Promise<SyncProblem[]> {
   const { link, store, mayChange } = round;
   const { source = NO_TEAMS, target = NO_TEAMS } = await round.read(teamsOfBoth(clusters, call));
-  const admin = clusters.target.admin();
   let owned = store.get(OWNED_TEAMS, link.name)?.memberships ?? [];
   const isCopied = ({ team }: TeamMembership): boolean => !target.superTeams.includes(team);
   let isSending = false;
   const add = async (part: readonly TeamMembership[]): Promise<void> => {
     // A rejected membership must not be recorded, or a failback would remove its original.
-    await admin.addTeamMembers(part, { ...call, validateOnly: true });
+    await alterTeams(partsOf(clusters.target), 'additions', part, { ...call, validateOnly: true });
     owned = [...membershipsWithout(owned, part), ...part];
     await round.put(OWNED_TEAMS, { memberships: owned });
     isSending = true;

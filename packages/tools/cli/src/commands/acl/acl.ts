@@ -1,4 +1,4 @@
-import { counted, unreachable } from '@moldau/base';
+import { aclSlip, counted, unreachable } from '@moldau/base';
 import type { AccessCheck, AccessDecision, Acl, AclFilter } from '@moldau/client';
 import { ALL_TEAMS, aclProblem, aclText, teamOf } from '@moldau/metadata';
 import { EXIT, usageError } from '../../cli-error.ts';
@@ -11,6 +11,7 @@ import {
   ROLE_FLAGS,
   SCHEMAS_TOPIC,
 } from '../../input/acl-rights.ts';
+import { warnOfSlips } from '../../output/name-slips.ts';
 import type { Column } from '../../output/table.ts';
 import { findQueueNames, guardedSchemasTopic, queueRights } from './queue-rights.ts';
 
@@ -41,7 +42,7 @@ export async function createAcls(context: Context, options: AclOptions): Promise
   const acls = combinations(await withQueueRights(context, options)).map(
     (each): Acl => ({ ...each, host: each.host ?? '*' }),
   );
-  const problem = acls.map(aclProblem).find((each) => each !== undefined);
+  const problem = acls.map((acl) => aclProblem(acl) ?? aclSlip(acl)).find((each) => each !== undefined);
   if (problem !== undefined) throw usageError(problem);
   await checkTeams(context, options);
   const listed = { kind: 'CreatedAclList', columns: COLUMNS };
@@ -75,6 +76,10 @@ export async function listAcls(
     ...(team !== undefined && { principal: parseTeam(team) }),
   };
   const items = await (await context.admin()).describeAcls(filter, context.call);
+  warnOfSlips(
+    context,
+    items.map((acl) => aclSlip(acl, { hasOtherTypes: true })),
+  );
   return await context.show({ kind: 'AclList', items, columns: COLUMNS });
 }
 
@@ -171,8 +176,12 @@ async function withQueueRights(context: Context, options: AclOptions): Promise<A
 
 /** Reports names that would match nobody. @throws MoldauError if the cluster would store ACLs of teams, but not apply them */
 async function checkTeams(context: Context, { user = [], team = [] }: AclOptions): Promise<void> {
-  for (const name of user.filter((each) => teamOf(each) !== undefined))
-    context.note(`--user ${name} means a user of that name. For the members of a team, write --team ${teamOf(name)}`);
+  const asUser = user.find((each) => teamOf(each) !== undefined);
+  if (asUser !== undefined)
+    throw usageError(
+      `--user ${asUser} names a team`,
+      `write --team ${teamOf(asUser)}, or --user User:${asUser} for a user of that name`,
+    );
   if (team.length === 0) return;
   const { memberships, hasTokenTeams } = await (await context.admin()).describeTeams(context.call);
   if (hasTokenTeams) return;

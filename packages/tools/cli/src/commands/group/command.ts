@@ -1,5 +1,6 @@
 import type { CliCommand } from '../../cli-command.ts';
 import { PREVIEWS, READS } from '../../declarations.ts';
+import { allowInternal } from '../../input/allow-internal.ts';
 import { collect, signedInteger } from '../../input/option-values.ts';
 import { OFFSET_HELP } from '../../input/start-offset.ts';
 import { addConfig } from '../config/command.ts';
@@ -38,12 +39,16 @@ export function addGroup(program: CliCommand): void {
       collect,
     )
     .option('--nearest', 'exit with 0 also if a target is outside the log, and the nearest offset is taken')
+    .addOption(allowInternal())
     .runs(PREVIEWS, async (context, name: string, options) =>
       (await import('./group-seek.ts')).seekGroup(context, name, options),
     );
   group
     .command('delete <groups...>')
     .description('delete empty groups and their committed offsets')
-    .runs(PREVIEWS, async (context, groups: string[]) => (await load()).deleteGroups(context, groups));
+    .addOption(allowInternal())
+    .runs(PREVIEWS, async (context, groups: string[], options) =>
+      (await load()).deleteGroups(context, groups, options),
+    );
   addConfig(group, 'group');
 }

@@ -3,15 +3,17 @@ import { counted } from '@moldau/base';
 import type { Admin, GroupDescription, PartitionName, TopicDescription } from '@moldau/client';
 import { CliError, EXIT, usageError } from '../../cli-error.ts';
 import { type Context, itemErrors } from '../../context.ts';
+import type { InternalOptions } from '../../input/allow-internal.ts';
 import { parseStartOffset } from '../../input/start-offset.ts';
 import type { JsonError } from '../../output/json.ts';
 import type { Column } from '../../output/table.ts';
+import { checkNotOwned } from '../../partitions/owned-state.ts';
 import { keyOf } from '../../partitions/partition-arguments.ts';
 import { checkPartitions } from '../../partitions/topic-lookup.ts';
 import { activeError } from './group.ts';
 import { readOffsetsFile } from './offsets-file.ts';
 
-export interface SeekOptions {
+export interface SeekOptions extends InternalOptions {
   readonly to?: string;
   readonly shiftBy?: bigint;
   readonly toGroup?: string;
@@ -48,6 +50,7 @@ export async function seekGroup(context: Context, name: string, options: SeekOpt
   if (ways.length !== 1) {
     throw usageError('give exactly one target', '--to PLACE, --shift-by N, --to-group GROUP or --to-file FILE');
   }
+  await checkNotOwned(context, 'group', [name], options);
   const admin = await context.admin();
   const group = await groupOrNothing(context, admin, name);
   const seeks = await seeksOf(context, admin, { name, group }, options);

@@ -1,10 +1,13 @@
+import { groupOwner, ownerText } from '@moldau/admin-plans';
 import { counted } from '@moldau/base';
 import type { Admin, GroupDescription, GroupDescriptionOptions, GroupListing, QueueDescription } from '@moldau/client';
 import { explain } from '../../cli-error.ts';
 import type { Context } from '../../context.ts';
+import type { InternalOptions } from '../../input/allow-internal.ts';
 import type { JsonError } from '../../output/json.ts';
 import { partialList } from '../../output/partial-list.ts';
 import type { Column } from '../../output/table.ts';
+import { checkNotOwned } from '../../partitions/owned-state.ts';
 import { findQueues, noteLosses, QUEUE, type QueueRow, stateOf, workersOf } from './queues.ts';
 
 export async function listGroups(context: Context): Promise<number> {
@@ -89,6 +92,10 @@ export async function describeGroups(
       `${groupId}: ${state}${shares}, ${counted(members.length, 'member')}, ${behindText(partitions)}, coordinator ${coordinatorId}`,
     );
   }
+  for (const group of groups) {
+    const owner = groupOwner(group);
+    if (owner !== undefined) context.note(`${group.groupId} ${ownerText(owner)}`);
+  }
   for (const queue of queues) {
     const unnamed = ofMembers ? '; the workers of a queue are not listed' : '';
     context.note(
@@ -138,7 +145,12 @@ interface GroupRow {
 
 const GROUP: readonly Column<GroupRow>[] = [{ header: 'GROUP', value: (row) => row.group }];
 
-export async function deleteGroups(context: Context, names: readonly string[]): Promise<number> {
+export async function deleteGroups(
+  context: Context,
+  names: readonly string[],
+  options: InternalOptions,
+): Promise<number> {
+  await checkNotOwned(context, 'group', names, options);
   const kind = 'DeletedGroupList';
   const admin = await context.admin();
   const { groups, queues, errors } = await describeEach(context, admin, names);

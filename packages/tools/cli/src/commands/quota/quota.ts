@@ -1,9 +1,11 @@
+import { quotaSlip } from '@moldau/base';
 import type { QuotaAlteration, QuotaEntity } from '@moldau/client';
 import { usageError } from '../../cli-error.ts';
 import type { Context } from '../../context.ts';
 import { DEFAULT_ENTITY, quotaName, quotaValue } from '../../input/quotas.ts';
 import { settings } from '../../input/settings.ts';
 import type { ListingSpec } from '../../output/listing.ts';
+import { warnOfSlips } from '../../output/name-slips.ts';
 
 export interface EntityOptions {
   readonly user?: string;
@@ -34,6 +36,10 @@ const QUOTAS: ListingSpec<QuotaRow> = {
 
 export async function listQuotas(context: Context, options: EntityOptions): Promise<number> {
   const found = await (await context.admin()).describeQuotas(entityOf(options), context.call);
+  warnOfSlips(
+    context,
+    found.map(({ entity }) => quotaSlip(entity)),
+  );
   return await context.show({ ...QUOTAS, items: found.flatMap(rowsOf) });
 }
 

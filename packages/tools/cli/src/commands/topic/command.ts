@@ -1,5 +1,6 @@
 import type { CliCommand } from '../../cli-command.ts';
 import { PREVIEWS, READS } from '../../declarations.ts';
+import { allowInternal } from '../../input/allow-internal.ts';
 import { collect, integer, integers, nonEmpty } from '../../input/option-values.ts';
 import { OFFSET_HELP } from '../../input/start-offset.ts';
 import { TIME_HELP } from '../../input/time.ts';
@@ -42,13 +43,15 @@ export function addTopic(program: CliCommand): void {
     .option('--before <place>', `first record to keep: ${OFFSET_HELP}`)
     .option('-p, --partitions <numbers>', 'such as 0,2; default: all', integers)
     .option('-f, --file <file>', 'instead of a topic: the offsets in a file of kafka-delete-records')
+    .addOption(allowInternal())
     .runs(PREVIEWS, async (context, name: string | undefined, options) =>
       (await import('./delete-records.ts')).deleteRecords(context, name, options),
     );
   topic
     .command('delete <names...>')
     .description('delete topics and all their records')
-    .runs(PREVIEWS, async (context, names: string[]) => (await load()).deleteTopics(context, names));
+    .addOption(allowInternal())
+    .runs(PREVIEWS, async (context, names: string[], options) => (await load()).deleteTopics(context, names, options));
   topic
     .command('undelete <name> [new-name]')
     .description('bring a deleted tiered topic back, within its undelete.retention.ms')

@@ -2,14 +2,16 @@ import { firstRecords, type RecordPlace } from '@moldau/admin-plans';
 import { counted } from '@moldau/base';
 import { usageError } from '../../cli-error.ts';
 import type { Context } from '../../context.ts';
+import type { InternalOptions } from '../../input/allow-internal.ts';
 import { parseStartOffset } from '../../input/start-offset.ts';
 import type { Column } from '../../output/table.ts';
 import { timeText } from '../../output/time-text.ts';
+import { checkNotOwned } from '../../partitions/owned-state.ts';
 import { keyOf, partitionsOf } from '../../partitions/partition-arguments.ts';
 import { readDeletions } from '../../partitions/plan-file.ts';
 import { type Place, placesAt, placesOf } from '../../partitions/record-places.ts';
 
-export interface DeleteRecordsOptions {
+export interface DeleteRecordsOptions extends InternalOptions {
   /** First record to keep, in the syntax of `-O`. */
   readonly before?: string;
   readonly file?: string;
@@ -44,6 +46,12 @@ export async function deleteRecords(
   options: DeleteRecordsOptions,
 ): Promise<number> {
   const places = await wantedPlaces(context, name, options);
+  await checkNotOwned(
+    context,
+    'topic',
+    places.map(({ topic }) => topic),
+    options,
+  );
   const admin = await context.admin();
   const items = await deletionsOf(context, places);
   const code = await context.show({ kind: 'RecordDeletionList', items, columns: DELETION });

@@ -3,9 +3,11 @@ import type { Admin, TopicDescription } from '@moldau/client';
 import { idleTopicConfigs } from '@moldau/settings';
 import { EXIT } from '../../cli-error.ts';
 import { type Context, itemErrors, type PartialOutcome } from '../../context.ts';
+import type { InternalOptions } from '../../input/allow-internal.ts';
 import { settings } from '../../input/settings.ts';
 import type { JsonError } from '../../output/json.ts';
 import type { Column } from '../../output/table.ts';
+import { checkNotOwned } from '../../partitions/owned-state.ts';
 import { partitionOffsets } from '../../partitions/partition-offsets.ts';
 import { undoLines } from './deleted.ts';
 import { ignoredConfigs } from './ignored-configs.ts';
@@ -158,7 +160,12 @@ export async function addPartitions(context: Context, name: string, partitions: 
   return await context.show({ kind: 'GrownTopicList', items: [{ name, partitions }], columns });
 }
 
-export async function deleteTopics(context: Context, names: readonly string[]): Promise<number> {
+export async function deleteTopics(
+  context: Context,
+  names: readonly string[],
+  options: InternalOptions,
+): Promise<number> {
+  await checkNotOwned(context, 'topic', names, options);
   const kind = 'DeletedTopicList';
   const admin = await context.admin();
   const { topics, errors } = await describeEach(context, admin, names);

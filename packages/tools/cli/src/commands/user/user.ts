@@ -1,10 +1,11 @@
-import { utf8Text } from '@moldau/base';
+import { userSlip, utf8Text } from '@moldau/base';
 import type { ScramMechanismName, UserDescription } from '@moldau/client';
 import { CliError, EXIT, usageError } from '../../cli-error.ts';
 import { readSecret, SECRET_BYTES_MAX } from '../../connection/secret.ts';
 import type { Context } from '../../context.ts';
 import { inputUpTo } from '../../input/small-file.ts';
 import type { ListingSpec } from '../../output/listing.ts';
+import { warnOfSlips } from '../../output/name-slips.ts';
 
 export interface PasswordOptions {
   readonly mechanism?: ScramMechanismName;
@@ -22,11 +23,18 @@ const USERS: ListingSpec<UserDescription> = {
 };
 
 export async function listUsers(context: Context): Promise<number> {
-  return await context.show({ ...USERS, items: await (await context.admin()).describeUsers([], context.call) });
+  const items = await (await context.admin()).describeUsers([], context.call);
+  warnOfSlips(
+    context,
+    items.map(({ name }) => userSlip(name)),
+  );
+  return await context.show({ ...USERS, items });
 }
 
 /** @throws CliError if the user exists */
 export async function createUser(context: Context, name: string, options: PasswordOptions): Promise<number> {
+  const slip = userSlip(name);
+  if (slip !== undefined) throw usageError(slip);
   const users = await (await context.admin()).describeUsers([], context.call);
   if (users.some((user) => user.name === name)) {
     const hint = 'change the password with npx moldau user passwd NAME';

@@ -1,4 +1,4 @@
-import { unreachable } from '@moldau/base';
+import { aclSlip, unreachable, userSlip } from '@moldau/base';
 import {
   type Admin,
   type ConfigAlteration,
@@ -7,7 +7,7 @@ import {
   type NewTopicSpec,
   PartialFailureError,
 } from '@moldau/client';
-import { declareLists, partsOf, setPassword } from '@moldau/client/parts';
+import { declareLists, partsOf, refuseSlip, setPassword } from '@moldau/client/parts';
 import { aclText, declaredListText, membershipText } from '@moldau/metadata';
 import { CliError, EXIT } from '../../../cli-error.ts';
 import { readSecret } from '../../../connection/secret.ts';
@@ -96,7 +96,12 @@ async function requestOf(
       const { name, passwordEnv, declaredBy } = change;
       const password = await readSecret(`password of ${name}`, { env: passwordEnv }, io);
       const parts = partsOf(await context.client());
-      return { subject: name, run: () => setPassword(parts, { name, password }, call, declaredBy) };
+      const check = async (): Promise<void> => {
+        const slip = userSlip(name);
+        if (slip !== undefined && !(await admin.describeUsers([], call)).some((user) => user.name === name))
+          refuseSlip(slip);
+      };
+      return { subject: name, check, run: () => setPassword(parts, { name, password }, call, declaredBy) };
     }
     case 'delete-user':
       return { subject: change.name, run: () => admin.deleteUsers([change.name], call) };
@@ -117,7 +122,11 @@ async function requestOf(
       };
     }
     case 'create-acl':
-      return { subject: aclText(change.acl), run: () => admin.createAcls([change.acl], call) };
+      return {
+        subject: aclText(change.acl),
+        check: async () => refuseSlip(aclSlip(change.acl)),
+        run: () => admin.createAcls([change.acl], call),
+      };
     case 'delete-acl':
       return { subject: aclText(change.acl), run: () => admin.deleteAcls([change.acl], call) };
     default:

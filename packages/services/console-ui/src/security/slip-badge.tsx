@@ -1,0 +1,12 @@
+import { Badge } from '../parts/badge.tsx';
+import { sentence } from '../text/visible.ts';
+
+/** Marks a stored name that matches nothing, and says how it is spelt. */
+export function SlipBadge({ problem }: { readonly problem: string | undefined }) {
+  if (problem === undefined) return null;
+  return (
+    <p class="slip small">
+      <Badge tone="warn">Matches nothing</Badge> {sentence(problem)}
+    </p>
+  );
+}

@@ -1,0 +1,126 @@
+import { createClient, defineQueue, string } from '@moldau/client';
+import { createAcls, partsOf } from '@moldau/client/parts';
+import { startGateway } from '@moldau/gateway';
+import { pinoLogger } from '@moldau/host';
+import { startCluster } from '@moldau/testing';
+import { afterAll, describe, expect, test } from 'vitest';
+import { runCommand } from './run-command.ts';
+
+const stack = new AsyncDisposableStack();
+afterAll(() => stack.disposeAsync());
+const settings = {
+  'authorizer.class.name': 'StandardAuthorizer',
+  'super.users': 'User:ANONYMOUS',
+  'offsets.topic.num.partitions': 1,
+  'transaction.state.log.num.partitions': 1,
+};
+const cluster = stack.use(await startCluster({ settings }));
+const logger = pinoLogger({ level: 'silent' });
+const gateway = stack.use(
+  await startGateway({ client: { bootstrap: cluster.bootstrap, logger }, listen: '127.0.0.1:0', logger }),
+);
+const client = cluster.client({ logger });
+const admin = client.admin();
+const value = string();
+const PATIENT = { timeout: 30_000 };
+
+function moldau(line: string, ...more: string[]) {
+  return runCommand(['-b', cluster.bootstrap.join(), ...line.split(' '), ...more], {}, createClient);
+}
+
+// biome-ignore lint/suspicious/noExplicitAny: the tests say which shape they expect
+async function ask(method: string, path: string, body?: unknown): Promise<{ status: number; json: any }> {
+  const content = body !== undefined && { headers: { 'content-type': 'application/json' }, body: JSON.stringify(body) };
+  const response = await fetch(`${gateway.url}/v3/clusters/-${path}`, { method, ...content });
+  const text = await response.text();
+  return { status: response.status, json: text === '' ? undefined : JSON.parse(text) };
+}
+
+function refusal(status: number, text: string) {
+  return { status, json: { message: expect.stringContaining(text) } };
+}
+
+/** Makes a queue in which these jobs have failed, and returns the path of its letters. */
+async function failedQueue(name: string, ids: readonly string[]): Promise<string> {
+  const declared = defineQueue(name, { value, retries: 0, partitions: 1 });
+  for (const id of ids) await client.queue(declared).send('job', { id });
+  await using _ = client.worker(declared, {}, () => Promise.reject(new Error('no')));
+  const path = `/queues/${name}/dead-letters`;
+  await expect.poll(async () => (await ask('GET', path)).json.count, PATIENT).toBe(ids.length);
+  return path;
+}
+
+function range(start_offset: number, end_offset: number) {
+  return { ranges: [{ partition_id: 0, start_offset, end_offset }] };
+}
+
+describe('names that match nothing', () => {
+  test('they are refused, with the right spelling', async () => {
+    const acl = { resource_type: 'TOPIC', resource_name: 'a', pattern_type: 'LITERAL', host: '*', operation: 'READ' };
+    const denial = { ...acl, principal: 'user:ann', permission: 'DENY' };
+    expect(await ask('POST', '/acls', denial)).toMatchObject(refusal(400, 'write "User:ann"'));
+    expect(await ask('PUT', '/users/ann%20', { password: 'x' })).toMatchObject(refusal(400, 'write "ann"'));
+    const quota = { entity: [{ type: 'user', name: 'User:ann' }], values: { producer_byte_rate: 1 } };
+    expect(await ask('POST', '/quotas:alter', quota)).toMatchObject(refusal(400, 'write "ann"'));
+    const member = { team_name: 'ops ', user_names: ['ann'] };
+    expect(await ask('POST', '/team-members:add', member)).toMatchObject(refusal(400, 'write "ops"'));
+    for (const user of ['ann ', 'user:ann', 'User: ann'])
+      expect(await moldau('acl create --deny --read a --dry-run --user', user)).toMatchObject({
+        code: 2,
+        err: expect.stringContaining('write "User:ann"'),
+      });
+    expect(await admin.describeAcls()).toEqual([]);
+  });
+
+  test('one that a mirror or a tool of Kafka has stored is reported, and can be deleted', async () => {
+    const acl = { principal: 'user:ann', operation: 'read', resourceType: 'topic', resourceName: 'a' } as const;
+    await createAcls(partsOf(client), [acl], {});
+    const unmatched = async () => (await admin.describeProblems()).filter(({ kind }) => kind === 'name-unmatched');
+    await expect.poll(unmatched, PATIENT).toMatchObject([{ summary: '1 ACL has a name that matches nothing' }]);
+    expect((await moldau('acl list')).err).toContain('write "User:ann"');
+    expect((await ask('GET', '/acls')).json.data).toMatchObject([{ problem: expect.stringContaining('"User:ann"') }]);
+    expect(await moldau('acl delete --user user:ann -y')).toMatchObject({ code: 0 });
+    await expect.poll(unmatched, PATIENT).toEqual([]);
+  });
+});
+
+describe('internal state', () => {
+  test('the group that remembers resent letters has no lag and stays, so that no job runs twice', async () => {
+    const letters = await failedQueue('mails', ['a', 'b', 'c']);
+    expect((await ask('POST', `${letters}:resend`, range(1, 2))).json).toMatchObject({ sent_count: 1 });
+    const group = '/consumer-groups/moldau-resent-dlq.mails';
+    expect((await ask('GET', `${group}/summary`)).json).toMatchObject({ lag: 0, owner: { kind: 'dead-letters' } });
+    expect(await ask('DELETE', group)).toMatchObject(refusal(400, 'moldau dead-letter resend dlq.mails'));
+    expect((await moldau('group delete moldau-resent-dlq.mails -y')).code).not.toBe(0);
+    expect((await ask('POST', `${letters}:resend`, range(0, 3))).json).toMatchObject({ sent_count: 2 });
+  });
+
+  test('the group and the topics of a stream application are left to streams reset', async () => {
+    const configs = { 'cleanup.policy': 'compact', 'segment.bytes': '67108864' };
+    await admin.createTopics([
+      { name: 'sales', partitions: 1 },
+      ...['totals-topology', 'totals-sum-changelog', 'price-changelog'].map((name) => ({ name, configs })),
+    ]);
+    await admin.alterGroupOffsets('totals', [{ topic: 'sales', partition: 0, offset: 0n, metadata: 'streamTimeMs=1' }]);
+    const reset = { to: { type: 'EARLIEST' }, validate_only: true };
+    const refused = refusal(400, 'moldau streams reset totals');
+    expect(await ask('POST', '/consumer-groups/totals/offsets:reset', reset)).toMatchObject(refused);
+    expect(await ask('DELETE', '/topics/totals-sum-changelog')).toMatchObject(refused);
+    for (const line of ['group seek totals --to start', 'group delete totals', 'topic delete totals-topology'])
+      expect((await moldau(`${line} -y`)).err).toContain('moldau streams reset totals');
+    expect(await moldau('group seek totals --to start --allow-internal -y')).toMatchObject({ code: 0 });
+    expect(await ask('DELETE', '/topics/price-changelog')).toMatchObject({ status: 204 });
+    expect(await ask('DELETE', '/topics/totals-sum-changelog?allow_internal=true')).toMatchObject({ status: 204 });
+  });
+
+  test('the group and the topics of a queue are left to its commands, and its topic is free afterwards', async () => {
+    const queue = client.queue(defineQueue('reports', { value, partitions: 1 }));
+    await queue.send('job');
+    await queue.schedules.set('daily', { every: '1d', value: 'job' });
+    const { topic } = client.schedules('reports');
+    for (const line of ['group delete reports', 'topic delete-records reports --before end', `topic delete ${topic}`])
+      expect((await moldau(`${line} -y`)).err).toContain('moldau queue delete reports');
+    expect(await moldau('queue delete reports -y')).toMatchObject({ code: 0 });
+    await expect.poll(() => moldau('topic delete reports -y'), PATIENT).toMatchObject({ code: 0 });
+  });
+});
