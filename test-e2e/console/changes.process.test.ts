@@ -178,7 +178,8 @@ describe('console changes', () => {
     });
     expect(altered.ok, await altered.text()).toBe(true);
     await page.clock.fastForward(5_000);
-    await page.locator('tbody tr:first-child dialog:modal').waitFor();
+    await page.locator('tbody tr:first-child').getByText('segment.ms').first().waitFor();
+    await page.locator('dialog:modal').waitFor();
   });
 
   test('a connector is validated, created, mended after the error of its task, paused and deleted', async (context) => {

@@ -205,7 +205,7 @@ describe('console produce', () => {
     await press(page, 'Add a header');
     await fill(page.getByRole('group', { name: 'Header 1' }), { Name: 'source', Value: 'ü' });
     await press(page, 'Produce');
-    await shown(page, 'Value: correct the JSON');
+    await page.locator('.field:has(textarea[aria-invalid="true"])').getByText('Correct the JSON').waitFor();
     await fill(page, { 'Value format': 'Tombstone' });
     await press(page, 'Produce');
     await page
@@ -255,5 +255,86 @@ describe('console produce', () => {
     await press(page, 'Produce');
     await shown(page, 'offset 1 of partition 1');
     expect(await recordAt('again', 1, 1n)).toMatchObject(record);
+  });
+
+  test('numbers reach the server as they were typed', async (context) => {
+    const decimal = { type: 'bytes', logicalType: 'decimal', precision: 30, scale: 2 };
+    await site.registry.register('exact-value', { schema: JSON.stringify(decimal) });
+    await site.registry.register('vast', { schemaType: 'JSON', schema: '{}' });
+    const page = await open(context, `${await topicWith('exact', [])}/produce`);
+    await fill(page, { Value: '1234567890123456.78' });
+    await press(page, 'Produce');
+    await shown(page, 'Put a decimal in quotes');
+    await fill(page, { 'Subject of the value': 'vast', Value: '{"n":1e400}' });
+    expect(await page.getByRole('alert').count()).toBe(0);
+    await press(page, 'Produce');
+    await shown(page, 'does not fit schema');
+    await fill(page, { Value: '0.12345678901234567890' });
+    await press(page, 'Produce');
+    await shown(page, 'offset 0 of partition 0');
+    expect((await recordAt('exact', 0, 0n))?.value?.slice(5)).toEqual(bytes('0.12345678901234567890'));
+  });
+
+  test('Enter, a double click and a lost answer write no second record, and edits survive Back', async (context) => {
+    const page = await open(context, `${await topicWith('once', [])}/produce`);
+    await press(page, 'Add a header');
+    await page.getByLabel('Name', { exact: true }).press('Enter');
+    await press(page, 'Remove header 1');
+    await fill(page, { Value: 'first' });
+    await page.getByRole('button', { name: 'Produce', exact: true }).dblclick({ delay: 100 });
+    await page.getByRole('link', { name: 'offset 0 of partition 0' }).click();
+    await page.getByRole('dialog').getByText('first').waitFor();
+    await page.goBack();
+    await press(page, 'Write another copy');
+    await shown(page, 'offset 1 of partition 0');
+    const loseAnswer = (isDelivered: boolean) =>
+      page.route(
+        '**/records?*',
+        async (route) => {
+          if (isDelivered) await route.fetch();
+          await route.fulfill({ status: 502 });
+        },
+        { times: 1 },
+      );
+    for (const [Value, isDelivered, outcome] of [
+      ['lost', true, 'offset 2 of partition 0'],
+      ['sent elsewhere', false, 'knows nothing of the first attempt'],
+    ] as const) {
+      await fill(page, { Value });
+      await loseAnswer(isDelivered);
+      await press(page, 'Produce');
+      await shown(page, 'The record may have been written');
+      await press(page, 'Produce');
+      await shown(page, outcome);
+    }
+    await press(page, 'Write another copy');
+    await shown(page, 'offset 3 of partition 0');
+    expect((await recordAt('once', 0, 1n))?.value).toEqual(bytes('first'));
+  });
+
+  test('without its registry the form warns, and does not begin as text', async (context) => {
+    const page = await open(context, `${site.url}/#/nothing`);
+    await page.route('**/sample', (route) => route.fulfill({ status: 502, json: { message: 'it is down' } }));
+    await visit(page, '/topics/orders/produce');
+    await shown(page, 'not known whether this topic has a schema');
+    expect(await page.getByLabel('Value format').inputValue()).toBe('schema');
+  });
+
+  test('a record is sent again decoded, with its own schema and message, and formats convert', async (context) => {
+    const schema = 'syntax = "proto3"; message A { int32 n = 1; } message B { string name = 1; }';
+    const id = await site.registry.register('other', { schemaType: 'PROTOBUF', schema });
+    const framed = (letter: string): Uint8Array => Uint8Array.of(0, 0, 0, 0, id, 2, 2, 10, 1, ...bytes(letter));
+    const persian = 'می\u200cخواهم';
+    const url = await topicWith('decoded', [{ key: bytes(persian), value: framed('x') }]);
+    const page = await open(context, `${url}/produce?record=0-0`);
+    const typed = (label: string): Promise<string> => page.getByLabel(label, { exact: true }).inputValue();
+    expect([await typed('Key'), JSON.parse(await typed('Value'))]).toEqual([persian, { name: 'x' }]);
+    await fill(page, { 'Key format': 'Base64', 'Value format': 'Hex' });
+    expect(await typed('Key')).toBe(Buffer.from(persian).toString('base64'));
+    expect(await typed('Value')).toMatch(/^00 .* 0a 01 78$/);
+    await fill(page, { 'Value format': 'By schema', Value: '{"name":"y"}' });
+    await press(page, 'Produce');
+    await shown(page, 'offset 1 of partition 0');
+    expect(await recordAt('decoded', 0, 1n)).toMatchObject({ key: bytes(persian), value: framed('y') });
   });
 });

@@ -135,7 +135,7 @@ describe('gateway produce', () => {
         "501 the value needs a schema: start this server with --registry URL",
         "422 Subject "T-value" not found. Check its name.",
         "416 partition 0 of topic T can be read from the offsets 0 to 0, not 5: use one of them, earliest or latest",
-        "400 the query is not valid: offset: must be a whole number from 0 to 9007199254740991",
+        "400 the query is not valid: offset must be a whole number from 0 to 9007199254740991",
         "404 topic T has partitions 0 to 0, not 3",
         "404 topic missing does not exist: create it, or check its name",
       ]

@@ -83,6 +83,8 @@ export async function startConsole(options: ConsoleOptions): Promise<WebConsole>
     around: (call, run) => auditedCall(audit, call, run),
     registry: registry && registryClientOptions(registry),
     masks: options.masks,
+    // A console may have no login of its own, and so no topic for the keys.
+    keyHome: 'memory',
     version: options.version,
   });
   const callers = new Callers({ ...options, logger }, options.sso?.userClaim);

@@ -1,5 +1,4 @@
 import { counter, gauge, type MetricSample } from '@moldau/base';
-import type { Client } from '@moldau/client';
 import type { Caller, HttpEnv } from '@moldau/http';
 import { jsonResponse } from '@moldau/http';
 import type { RegistryClientOptions } from '@moldau/registry-client';
@@ -15,7 +14,7 @@ import { consumeRoutes } from './consume/consume-routes.ts';
 import { Masking, type MaskRule } from './decode/masking.ts';
 import { groupRoutes } from './groups/group-routes.ts';
 import { Members } from './groups/members.ts';
-import { Idempotency } from './idempotency/idempotency.ts';
+import { Idempotency, type KeyHome } from './idempotency/idempotency.ts';
 import { keyRoutes } from './keys/key-routes.ts';
 import { refuseConditions } from './keys/preconditions.ts';
 import { SharedTables } from './keys/shared-tables.ts';
@@ -44,10 +43,8 @@ export interface GatewayAppOptions {
   readonly registry?: RegistryClientOptions | undefined;
   /** What no route shows. Default: nothing is masked. */
   readonly masks?: readonly MaskRule[] | undefined;
-  /**
-   * A client with the server's own login, for the log of idempotency keys. Default: requests with a key are rejected.
-   */
-  readonly ownClient?: Client | undefined;
+  /** Where idempotency keys are kept. Default: requests with a key are rejected. */
+  readonly keyHome?: KeyHome;
   /** A consumer without a request leaves its group after this time. Default 60,000. */
   readonly consumerIdleMs?: number | undefined;
   /** How the v3 route reads data with a schema, unless the request says. Default: `readable`, but ambiguous data is refused. */
@@ -77,7 +74,7 @@ export function gatewayApp(options: GatewayAppOptions): GatewayApp {
   const readers = new Slots(READERS_MAX, 'open reads');
   const uploads = new Slots(UPLOADS_MAX, 'open streams of records');
   const members = new Members(options.consumerIdleMs);
-  const idempotency = new Idempotency(options.ownClient);
+  const idempotency = new Idempotency(options.keyHome);
   const scans = new Scans();
   const tables = new SharedTables();
   const routes: readonly Route[] = [

@@ -48,7 +48,12 @@ export async function startGateway(options: GatewayOptions): Promise<Gateway> {
     const hasLogins = await callers.needsLogin();
     // It connects when it is first used.
     const ownClient = hasLogins && !hasOwnLogin(options.client) ? undefined : createClient(options.client);
-    const routes = gatewayApp({ ...options, ownClient, alsoServed: [HEALTH, METRICS], callerOf: (c) => callers.of(c) });
+    const routes = gatewayApp({
+      ...options,
+      keyHome: ownClient,
+      alsoServed: [HEALTH, METRICS],
+      callerOf: (c) => callers.of(c),
+    });
     const metrics = sharedExposition(() => [server, callers, routes]);
     const app = new Hono<HttpEnv>()
       .get(HEALTH.path, () => jsonResponse({ status: 'healthy' }))

@@ -67,6 +67,19 @@ test.each([
   expect(await post(type, body, query)).toEqual({ status, outcomes: [expect.stringContaining(message)], values: [] });
 });
 
+test.each([
+  [{ partitions: [{ partition_id: 0, before_offset: -5 }] }, 'partitions[0].before_offset', 'must be at least 0'],
+  [{ partitions: [{ partition_id: 0.5, before_offset: 1 }] }, 'partitions[0].partition_id', 'must be a whole number'],
+  [{ partitions: [] }, 'partitions', 'must not be empty'],
+  [{ partitions: 'all', validate_only: 'yes' }, 'validate_only', 'must be true or false'],
+])('gateway input: the flaw of %j is a sentence about its field', async (body, field, reason) => {
+  const text = JSON.stringify({ validate_only: true, ...body });
+  const request = { method: 'POST', headers: { 'content-type': JSON_TYPE }, body: text };
+  const response = await fetch(`${gateway.url}/v3/clusters/-/topics/t/records:delete`, request);
+  const message = `the body is not valid: ${field} ${reason}`;
+  expect(await response.json()).toMatchObject({ error_code: 400, message, flaw: { field, reason } });
+});
+
 test('gateway input: a line that is not UTF-8 fails alone, with its number', async () => {
   expect(await post(LINES, '{"value":"ok"}\n{"value":"K\xf6ln"}\n\n{"valeu":1}\n{"value":"ok2"}\n')).toEqual({
     status: 200,

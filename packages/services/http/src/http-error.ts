@@ -2,7 +2,15 @@ import { InputError, shortened } from '@moldau/base';
 import { type ClientErrorCode, MoldauError } from '@moldau/client';
 import { HTTPException } from 'hono/http-exception';
 
+/** A field of a request that is not valid. A form shows the reason beside that field. */
+interface Flaw {
+  /** Such as `partitions[0].before_offset`. */
+  readonly field: string;
+  readonly reason: string;
+}
+
 interface HttpErrorDetails {
+  readonly flaw?: Flaw | undefined;
   /** `error_code` of the body, if it is not the status. The schema registry has numbers such as 40401. */
   readonly errorCode?: number;
   readonly headers?: Readonly<Record<string, string>>;
@@ -16,6 +24,7 @@ export class HttpError extends Error {
   /** The code for programs: that of a `MoldauError`, or one of the server in the same style. */
   readonly code: string;
   readonly errorCode: number;
+  readonly flaw: Flaw | undefined;
   readonly headers: Readonly<Record<string, string>>;
 
   constructor(status: number, code: string, message: string, details: HttpErrorDetails = {}) {
@@ -23,6 +32,7 @@ export class HttpError extends Error {
     this.status = status;
     this.code = code;
     this.errorCode = details.errorCode ?? status;
+    this.flaw = details.flaw;
     this.headers = details.headers ?? {};
   }
 }
@@ -32,13 +42,14 @@ export interface ErrorBody {
   readonly error_code: number;
   readonly code: string;
   readonly message: string;
+  readonly flaw?: Flaw | undefined;
 }
 
 /** A message may repeat a caller's text. */
 const MESSAGE_CHARACTERS_MAX = 4_000;
 
-export function errorBody({ errorCode, code, message }: HttpError): ErrorBody {
-  return { error_code: errorCode, code, message: shortened(message, MESSAGE_CHARACTERS_MAX) };
+export function errorBody({ errorCode, code, message, flaw }: HttpError): ErrorBody {
+  return { error_code: errorCode, code, message: shortened(message, MESSAGE_CHARACTERS_MAX), ...(flaw && { flaw }) };
 }
 
 /** The code of a failure that is a bug. Only the log has its details. */

@@ -7,11 +7,13 @@ export interface Action {
   readonly busy: boolean;
   /** Why the last run failed; undefined if it did not. */
   readonly error: unknown;
+  /** Forgets the error, because the inputs that it was about have changed. */
+  forget(): void;
 }
 
 /** Returns an action with its state. */
 export function useAction(): Action {
-  const [state, setState] = useState<Omit<Action, 'run'>>({ busy: false, error: undefined });
+  const [state, setState] = useState<Pick<Action, 'busy' | 'error'>>({ busy: false, error: undefined });
   const running = useRef(false);
   const end = (error: unknown): void => {
     running.current = false;
@@ -19,6 +21,7 @@ export function useAction(): Action {
   };
   return {
     ...state,
+    forget: () => setState((last) => (last.error === undefined ? last : { ...last, error: undefined })),
     run(work) {
       if (running.current) return;
       running.current = true;

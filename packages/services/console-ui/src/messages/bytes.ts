@@ -30,3 +30,11 @@ export function hexDump(bytes: Uint8Array, width: number): string {
   }
   return lines.join('\n');
 }
+
+/** Returns bytes as text if a text field keeps them: they are UTF-8 with no control character but tab and line feed. */
+export function plainTextOf(bytes: Uint8Array): string | undefined {
+  const text = textOf(bytes);
+  const again = new TextEncoder().encode(text);
+  const isUtf8 = again.length === bytes.length && again.every((byte, at) => byte === bytes[at]);
+  return isUtf8 && !/(?![\t\n])\p{Cc}/u.test(text) ? text : undefined;
+}

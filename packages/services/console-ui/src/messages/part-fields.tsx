@@ -1,15 +1,14 @@
 import { indentJson } from '@moldau/base';
 import type { SchemaSample } from '@moldau/gateway';
 import { get } from '../api/request.ts';
-import { useAction } from '../api/use-action.ts';
 import { useGet } from '../api/use-load.ts';
-import { Button } from '../parts/button.tsx';
 import { Card } from '../parts/card.tsx';
 import { SelectField, TextArea, TextField } from '../parts/fields.tsx';
-import { ErrorNote } from '../parts/states.tsx';
+import { FormButton } from '../parts/form.tsx';
 import { queryOf } from '../state/address.ts';
 import { useSession } from '../state/session.ts';
-import { type PartDraft, samplePath } from './record-draft.ts';
+import { type PartDraft, textIn } from './part-draft.ts';
+import { samplePath } from './record-draft.ts';
 
 const FORMATS = [
   ['text', 'Text'],
@@ -30,6 +29,7 @@ interface PartFieldsProps {
 export function PartFields({ part, draft, onChange }: PartFieldsProps) {
   const { has_registry: hasRegistry } = useSession();
   const title = part === 'key' ? 'Key' : 'Value';
+  const text = textIn(draft);
   const formats = [
     ...FORMATS,
     ...(hasRegistry ? [['schema', 'By schema'] as const] : []),
@@ -50,8 +50,13 @@ export function PartFields({ part, draft, onChange }: PartFieldsProps) {
         <TextArea
           label={title}
           rows={part === 'key' ? 2 : 16}
-          value={draft.text}
-          onChange={(text) => onChange({ text })}
+          hint={
+            text === undefined
+              ? 'The content cannot be shown in this format. Switch back to it, or type a new one.'
+              : undefined
+          }
+          value={text ?? ''}
+          onChange={(typed) => onChange({ source: { format: draft.format, text: typed } })}
         />
       )}
       {draft.format === 'none' && part === 'value' && (
@@ -62,21 +67,20 @@ export function PartFields({ part, draft, onChange }: PartFieldsProps) {
 }
 
 function SchemaFields({ part, draft, onChange }: PartFieldsProps) {
-  const { subject, message } = draft;
+  const { subject, schemaId, message } = draft;
   const subjects = useGet<readonly string[]>('/registry/subjects', 0).data ?? [];
   const path = samplePath(subject);
   const messages = useGet<SchemaSample>(subjects.includes(subject) ? path : undefined, 0).data?.messages ?? [];
-  const action = useAction();
   const insert = async (): Promise<void> => {
-    if (subject === '') throw new Error('Choose a subject first.');
+    if (subject === '') throw new Error(`Subject of the ${part}: choose one first.`);
     const { sample } = await get<SchemaSample>(path + queryOf({ message }));
-    onChange({ text: indentJson(sample) });
+    onChange({ source: { format: 'schema', text: indentJson(sample) } });
   };
   return (
     <>
       <TextField
         label={`Subject of the ${part}`}
-        required
+        placeholder={schemaId === undefined ? undefined : `Schema ${schemaId}, as in the record`}
         suggestions={subjects.slice(0, SUGGESTIONS_MAX)}
         value={subject}
         onChange={(next) => onChange({ subject: next, message: '' })}
@@ -90,11 +94,10 @@ function SchemaFields({ part, draft, onChange }: PartFieldsProps) {
         />
       )}
       <div class="row">
-        <Button label={`Insert a sample ${part}`} disabled={action.busy} onClick={() => action.run(insert)}>
+        <FormButton label={`Insert a sample ${part}`} work={insert}>
           Insert a sample
-        </Button>
+        </FormButton>
       </div>
-      <ErrorNote error={action.error} />
     </>
   );
 }

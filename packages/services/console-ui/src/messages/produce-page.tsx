@@ -1,28 +1,21 @@
 import type { SchemaSample } from '@moldau/gateway';
-import { useState } from 'preact/hooks';
-import { send } from '../api/request.ts';
+import { ApiError, get } from '../api/request.ts';
 import { placeOf, placeText, type RecordPlace, SEARCH_DEFAULTS, searchLink } from '../api/search-query.ts';
-import { topicPath } from '../api/topic-paths.ts';
 import { useAction } from '../api/use-action.ts';
-import { useGet, useLoad } from '../api/use-load.ts';
+import { useLoad } from '../api/use-load.ts';
 import { Button } from '../parts/button.tsx';
 import { Card } from '../parts/card.tsx';
 import { SelectField, TextField } from '../parts/fields.tsx';
-import { Empty, ErrorNote, Loaded, Note } from '../parts/states.tsx';
+import { Form, FormButton, FormError } from '../parts/form.tsx';
+import { Empty, Loaded, messageOf, Note } from '../parts/states.tsx';
 import type { PageProps } from '../state/page-props.ts';
 import { useSession } from '../state/session.ts';
 import { TopicFrame } from '../topics/topic-frame.tsx';
 import { isMasked, loadRecord } from './one-record.ts';
+import type { PartDraft } from './part-draft.ts';
 import { PartFields } from './part-fields.tsx';
-import {
-  draftOf,
-  type HeaderDraft,
-  newDraft,
-  type PartDraft,
-  type RecordDraft,
-  requestOf,
-  samplePath,
-} from './record-draft.ts';
+import { draftOf, type HeaderDraft, newDraft, type RecordDraft, samplePath } from './record-draft.ts';
+import { useProduce } from './use-produce.ts';
 
 const HEADER_FORMATS = [
   ['text', 'Text'],
@@ -31,6 +24,8 @@ const HEADER_FORMATS = [
 ] as const;
 /** The most headers that get fields in the form. Further ones are sent unchanged. */
 const HEADER_LINES_MAX = 200;
+/** The form waits this long to learn whether its topic has a schema. */
+const REGISTRY_WAIT_MS = 5_000;
 
 /**
  * The page that produces one record. If its address has the parameter `record`, the form begins with the bytes of that
@@ -39,34 +34,35 @@ const HEADER_LINES_MAX = 200;
 export function ProducePage({ name: topic, query }: PageProps) {
   const { is_read_only: isReadOnly, has_registry: hasRegistry } = useSession();
   const place = placeOf(query.get('record'));
-  // If no sample of the topic's schema can be loaded, the form begins with the format Text. The button "Insert a
-  // sample" then shows the reason.
-  const wantsSample = hasRegistry && !isReadOnly && place === undefined;
-  const sample = useGet<SchemaSample>(wantsSample ? samplePath(`${topic}-value`) : undefined, 0).data?.sample;
-  const load = useLoad(
-    place && `draft ${topic} ${placeText(place)}`,
-    async (signal) => {
-      const record = place && (await loadRecord(topic, place, { format: 'base64', signal }));
-      if (record && !isMasked(record)) return draftOf(record);
-      throw new Error('The record is masked, so this console cannot send it again.');
-    },
-    0,
-  );
+  const id = place === undefined ? 'new' : placeText(place);
+  const begin = async (signal: AbortSignal): Promise<Beginning> => {
+    if (place !== undefined) return await ofRecord(topic, place, signal);
+    return hasRegistry ? await ofSchema(topic, signal) : { draft: newDraft(topic) };
+  };
+  const load = useLoad(isReadOnly ? undefined : `draft ${topic} ${id}`, begin, 0);
   return (
     <TopicFrame topic={topic} tab="Produce">
       {isReadOnly ? (
         <Empty title="This console is read-only">Produce with the command line, or through another console.</Empty>
-      ) : place === undefined ? (
-        <ProduceForm topic={topic} first={newDraft(topic, sample)} />
       ) : (
         <Loaded load={load}>
-          {(first) => (
+          {({ draft, doubt }) => (
             <>
-              <Note>
-                The form begins with the exact bytes of offset {place.offset} of partition {place.partition_id}. The new
-                record gets the current time.
-              </Note>
-              <ProduceForm key={placeText(place)} topic={topic} first={first} />
+              {place !== undefined && (
+                <Note>
+                  The form begins with offset {place.offset} of partition {place.partition_id}. What you do not edit
+                  keeps its exact bytes. The new record gets the current time.
+                </Note>
+              )}
+              {doubt !== undefined && (
+                <Note tone="warn" alert>
+                  <p>
+                    <strong>It is not known whether this topic has a schema.</strong> {doubt}
+                  </p>
+                  <p>To write a value without a schema, choose another format.</p>
+                </Note>
+              )}
+              <ProduceForm key={id} topic={topic} id={id} first={draft} />
             </>
           )}
         </Loaded>
@@ -75,47 +71,52 @@ export function ProducePage({ name: topic, query }: PageProps) {
   );
 }
 
-/**
- * The response for a produced record. As with Confluent's REST Proxy, the status is 200 also if the record is rejected.
- */
-type Report = (RecordPlace & { readonly error_code: 200 }) | { readonly error_code: number; readonly message: string };
+interface Beginning {
+  readonly draft: RecordDraft;
+  /** Why the registry has not said whether the topic has a schema. */
+  readonly doubt?: string;
+}
 
-/**
- * The form for a new record. Its initial values, `first`, may arrive late, and then fill the parts that the user has
- * not changed.
- */
-function ProduceForm({ topic, first }: { readonly topic: string; readonly first: RecordDraft }) {
-  const [edited, setEdited] = useState<Partial<RecordDraft>>({});
-  const draft = { ...first, ...edited };
+async function ofRecord(topic: string, place: RecordPlace, signal: AbortSignal): Promise<Beginning> {
+  const read = (format: 'base64' | 'auto') => loadRecord(topic, place, { format, signal });
+  const [raw, decoded] = await Promise.all([read('base64'), read('auto')]);
+  if (isMasked(raw)) throw new Error('The record is masked, so this console cannot send it again.');
+  return { draft: draftOf(raw, decoded) };
+}
+
+/** The form begins without a schema only if the registry has said that the topic has none. */
+async function ofSchema(topic: string, signal: AbortSignal): Promise<Beginning> {
+  const late = AbortSignal.timeout(REGISTRY_WAIT_MS);
+  try {
+    const { sample } = await get<SchemaSample>(samplePath(`${topic}-value`), AbortSignal.any([signal, late]));
+    return { draft: newDraft(topic, sample) };
+  } catch (error) {
+    if (error instanceof ApiError && error.code === 'SCHEMA_NOT_FOUND') return { draft: newDraft(topic) };
+    return { draft: newDraft(topic, ''), doubt: late.aborted ? 'The registry does not answer.' : messageOf(error) };
+  }
+}
+
+/** The form for a new record. Only its buttons produce, because Enter in a field would send a half-finished record. */
+function ProduceForm({ first, ...form }: { readonly topic: string; readonly id: string; readonly first: RecordDraft }) {
+  const { draft, attempt, edit, produce, produceCopy } = useProduce(form, first);
   const changePart = (part: 'key' | 'value') => (changes: Partial<PartDraft>) =>
-    setEdited((last) => ({ ...last, [part]: { ...(last[part] ?? first[part]), ...changes } }));
-  const [written, setWritten] = useState<RecordPlace>();
+    edit((last) => ({ [part]: { ...last[part], ...changes } }));
   const action = useAction();
-  const produce = async (): Promise<void> => {
-    setWritten(undefined);
-    const report = await send<Report>('POST', `${topicPath(topic)}/records`, requestOf(draft));
-    if ('message' in report) throw new Error(report.message);
-    setWritten(report);
-  };
+  const written = attempt?.written;
   return (
-    <form
-      class="stack produce-form"
-      onSubmit={(event) => {
-        event.preventDefault();
-        action.run(produce);
-      }}
-    >
+    <Form action={action} class="stack produce-form">
       <div class="stack">
         <PartFields part="key" draft={draft.key} onChange={changePart('key')} />
-        <HeaderFields headers={draft.headers} onChange={(headers) => setEdited({ ...edited, headers })} />
+        <HeaderFields headers={draft.headers} onChange={(headers) => edit(() => ({ headers }))} />
         <Card>
           <div class="fields narrow">
             <TextField
               label="Partition"
+              name="partition_id"
               type="whole"
               placeholder="By the key"
               value={draft.partition}
-              onChange={(partition) => setEdited({ ...edited, partition })}
+              onChange={(partition) => edit(() => ({ partition }))}
             />
           </div>
         </Card>
@@ -123,26 +124,30 @@ function ProduceForm({ topic, first }: { readonly topic: string; readonly first:
       <div class="stack">
         <PartFields part="value" draft={draft.value} onChange={changePart('value')} />
         <div class="row">
-          <Button look="primary" disabled={action.busy}>
+          <FormButton look="primary" disabled={written !== undefined} work={produce}>
             Produce
-          </Button>
+          </FormButton>
+          {attempt !== undefined && !action.busy && <FormButton work={produceCopy}>Write another copy</FormButton>}
         </div>
-        <ErrorNote error={action.error} />
+        <FormError />
         <div role="status" class="produce-outcome">
           {written && (
             <Note tone="good">
               <p>
                 The record was written at{' '}
-                <a href={searchLink(topic, SEARCH_DEFAULTS, written)}>
+                <a href={searchLink(form.topic, SEARCH_DEFAULTS, written)}>
                   offset {written.offset} of partition {written.partition_id}
                 </a>
                 .
               </p>
             </Note>
           )}
+          {attempt !== undefined && written === undefined && !action.busy && (
+            <Note tone="warn">The record may have been written. Pressing Produce again does not write it twice.</Note>
+          )}
         </div>
       </div>
-    </form>
+    </Form>
   );
 }
 
@@ -170,7 +175,7 @@ function HeaderFields({ headers, onChange }: HeaderFieldsProps) {
             {header.format === 'none' ? (
               <span />
             ) : (
-              <TextField label="Value" value={header.text} onChange={(text) => change({ text })} />
+              <TextField label="Value" isRepeated value={header.text} onChange={(text) => change({ text })} />
             )}
             <Button label={`Remove header ${at + 1}`} onClick={() => onChange(headers.toSpliced(at, 1))}>
               Remove

@@ -1,18 +1,10 @@
 /** Converts a new record between the form and the request to the API. */
 import { indentJson } from '@moldau/base';
 import type { DecodedPart, DecodedRecord } from '@moldau/gateway';
-import { parseJson } from '../api/json.ts';
-import { encoded } from '../state/address.ts';
+import { encoded, queryOf } from '../state/address.ts';
 import { wholeOf } from '../text/form-values.ts';
-import { fromBase64, textOf, toBase64 } from './bytes.ts';
-
-export interface PartDraft {
-  readonly format: 'none' | 'text' | 'json' | 'schema' | 'hex' | 'base64';
-  readonly text: string;
-  readonly subject: string;
-  /** The name of the Protobuf message; empty for the schema's first. */
-  readonly message: string;
-}
+import { fromBase64, plainTextOf } from './bytes.ts';
+import { encodedPart, type PartDraft, partOf } from './part-draft.ts';
 
 export interface HeaderDraft {
   /** Identifies the header's line in the form. */
@@ -30,85 +22,60 @@ export interface RecordDraft {
   readonly partition: string;
 }
 
+export interface ProduceRequest {
+  readonly path: string;
+  /** The body. */
+  readonly text: string;
+}
+
 export function samplePath(subject: string): string {
   return encoded`/subjects/${subject}/sample`;
 }
 
 /**
- * Returns the form's values for a new record. If the topic has a schema, the record's value is a sample of that schema.
+ * Returns the form's values for a new record.
+ * @param sample of the topic's schema; empty if the topic may have one, and undefined if it has none
  */
 export function newDraft(topic: string, sample?: string): RecordDraft {
   const part = (name: string, format: PartDraft['format'], text = ''): PartDraft => ({
     format,
-    text,
+    source: { format, text },
     subject: `${topic}-${name}`,
     message: '',
   });
-  const value = sample === undefined ? part('value', 'text') : part('value', 'schema', indentJson(sample));
+  const value = sample === undefined ? part('value', 'text') : part('value', 'schema', sample && indentJson(sample));
   return { key: part('key', 'none'), value, headers: [], partition: '' };
 }
 
-/** Returns the form's values that produce the same bytes as an existing record, which was loaded in base64. */
-export function draftOf(record: DecodedRecord): RecordDraft {
-  const empty = newDraft(record.topic_name);
+/** Returns the form's values that produce the same bytes as an existing record, given in base64 and decoded. */
+export function draftOf(raw: DecodedRecord, decoded: DecodedRecord): RecordDraft {
+  const empty = newDraft(raw.topic_name);
   return {
-    key: { ...empty.key, ...exactly(record.key) },
-    value: { ...empty.value, ...exactly(record.value) },
-    headers: record.headers.map(({ name, value }, id) => ({ id, name, ...exactly(value, { isOneLine: true }) })),
-    partition: String(record.partition_id),
+    key: { ...empty.key, ...partOf(raw.key, decoded.key) },
+    value: { ...empty.value, ...partOf(raw.value, decoded.value) },
+    headers: raw.headers.map(({ name, value }, id) => ({ id, name, ...headerValueOf(value) })),
+    partition: String(raw.partition_id),
   };
 }
 
-/**
- * Returns the form's values for a key, a value or a header. The bytes stay in base64 if a text field would change their
- * line ends, or hide their control characters.
- */
-function exactly(part: DecodedPart | null, { isOneLine = false } = {}): Pick<HeaderDraft, 'format' | 'text'> {
-  if (part === null) return { format: 'none', text: '' };
-  const text = textOf(fromBase64(String(part.data)));
-  const isPlain = !/(?![\t\n])[\p{Cc}\p{Cf}\ufffd]/u.test(text) && !(isOneLine && text.includes('\n'));
-  return isPlain ? { format: 'text', text } : { format: 'base64', text: String(part.data) };
+function headerValueOf(raw: DecodedPart | null): Pick<HeaderDraft, 'format' | 'text'> {
+  if (raw === null) return { format: 'none', text: '' };
+  const text = plainTextOf(fromBase64(String(raw.data)));
+  return text === undefined || text.includes('\n')
+    ? { format: 'base64', text: String(raw.data) }
+    : { format: 'text', text };
 }
 
-/** Returns the body of the request. @throws Error that names the field */
-export function requestOf({ key, value, headers, partition }: RecordDraft): object {
+/** @throws Error that names the field */
+export function requestOf(topic: string, draft: RecordDraft): ProduceRequest {
+  const [key, value] = [encodedPart('Key', draft.key), encodedPart('Value', draft.value)];
+  const partition_id = draft.partition === '' ? undefined : wholeOf('Partition', draft.partition);
+  const headers = draft.headers.map(({ name, format, text }) => ({
+    name,
+    value: format === 'none' ? null : format === 'text' ? text : { base64: text.trim() },
+  }));
   return {
-    key: dataOf('Key', key),
-    value: dataOf('Value', value),
-    headers: headers.map(({ name, format, text }) => ({
-      name,
-      value: format === 'none' ? null : format === 'text' ? toBase64(new TextEncoder().encode(text)) : text.trim(),
-    })),
-    partition_id: partition === '' ? null : wholeOf('Partition', partition),
+    path: encoded`/topics/${topic}/records` + queryOf({ ...key.query, ...value.query, partition_id }),
+    text: `{"key":${key.json},"value":${value.json},"headers":${JSON.stringify(headers)}}`,
   };
-}
-
-function dataOf(label: string, { format, text, subject, message }: PartDraft): object | null {
-  switch (format) {
-    case 'none':
-      return null;
-    case 'text':
-      return { type: 'STRING', data: text };
-    case 'json':
-      jsonOf(label, text);
-      return { type: 'STRING', data: text };
-    case 'schema': {
-      const data = jsonOf(label, text);
-      if (data === null)
-        throw new Error(`${label}: null cannot be written with a schema. Choose the format No key or Tombstone.`);
-      return { subject, message: message || null, data };
-    }
-    case 'hex':
-    case 'base64':
-      return { type: format === 'hex' ? 'HEX' : 'BINARY', data: text.replace(/\s/g, '') };
-  }
-}
-
-function jsonOf(label: string, text: string): unknown {
-  try {
-    return parseJson(text);
-  } catch (cause) {
-    if (!(cause instanceof SyntaxError)) throw cause;
-    throw new Error(`${label}: correct the JSON, or choose the format Text. ${cause.message}`, { cause });
-  }
 }

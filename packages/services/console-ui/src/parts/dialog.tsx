@@ -2,13 +2,12 @@ import type { ComponentChildren } from 'preact';
 import { useId, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { useAction } from '../api/use-action.ts';
 import { reloadAll } from '../api/use-load.ts';
-import type { Address } from '../state/address.ts';
-import { useAddress } from '../state/navigation.ts';
 import { useSession } from '../state/session.ts';
 import { visible } from '../text/visible.ts';
 import { Button, type ButtonProps } from './button.tsx';
 import { TextField } from './fields.tsx';
-import { ErrorNote } from './states.tsx';
+import { Form, FormError } from './form.tsx';
+import { type DialogMaker, openDialog } from './open-dialogs.tsx';
 import { announce } from './toasts.tsx';
 
 interface DialogProps {
@@ -30,13 +29,6 @@ export function Dialog({ title, wide, busy, onClose, children }: DialogProps) {
     // Call `close` before the dialog is removed, because only that returns the focus to the button that opened it.
     return () => dialog?.close();
   }, []);
-  // Make the dialog modal again if needed. One in a table row stops being modal when new data moves the row.
-  useLayoutEffect(() => {
-    const dialog = element.current;
-    if (!dialog?.open || dialog.matches(':modal')) return;
-    dialog.open = false;
-    dialog.showModal();
-  });
   // Ignore the event `close` after the dialog is removed, because it comes late, when another page may be open.
   const closed = (): void => {
     if (element.current !== null) onClose();
@@ -66,7 +58,7 @@ interface FormDialogProps extends Omit<DialogProps, 'children' | 'busy'> {
   /** A name that the user must type to confirm. It is for changes that destroy records. */
   readonly confirmName?: string;
   readonly disabled?: boolean;
-  /** Further buttons, which are shown before the dialog's own two. */
+  /** Further buttons, which are shown before the dialog's own two. One that can fail is a `FormButton`. */
   readonly buttons?: ComponentChildren;
   /** Makes the change, and returns the sentence that reports it. If it fails, the dialog stays and shows why. */
   readonly onSubmit: () => Promise<string>;
@@ -95,18 +87,12 @@ export function FormDialog({
   const unconfirmed = confirmName !== undefined && typed !== confirmName;
   return (
     <Dialog {...dialog} busy={action.busy}>
-      <form
-        class="stack"
-        onSubmit={(event) => {
-          event.preventDefault();
-          action.run(change);
-        }}
-      >
+      <Form action={action} onSubmit={change}>
         {children}
         {confirmName !== undefined && (
           <TextField label={`Type ${confirmName} to confirm`} value={typed} onChange={setTyped} />
         )}
-        <ErrorNote error={action.error} />
+        <FormError />
         <div class="row end">
           {buttons}
           <Button disabled={action.busy} onClick={dialog.onClose}>
@@ -116,13 +102,13 @@ export function FormDialog({
             {submit}
           </Button>
         </div>
-      </form>
+      </Form>
     </Dialog>
   );
 }
 
 interface ChangeButtonProps extends Omit<ButtonProps, 'onClick'> {
-  readonly dialog: (close: () => void) => ComponentChildren;
+  readonly dialog: DialogMaker;
 }
 
 /**
@@ -131,13 +117,6 @@ interface ChangeButtonProps extends Omit<ButtonProps, 'onClick'> {
  * changes.
  */
 export function ChangeButton({ dialog, ...button }: ChangeButtonProps) {
-  const address = useAddress();
-  const [open, setOpen] = useState<Pick<ChangeButtonProps, 'dialog'> & { readonly address: Address }>();
   if (useSession().is_read_only) return null;
-  return (
-    <>
-      <Button {...button} onClick={() => setOpen({ dialog, address })} />
-      {open?.address === address && open.dialog(() => setOpen(undefined))}
-    </>
-  );
+  return <Button {...button} onClick={() => openDialog(dialog)} />;
 }

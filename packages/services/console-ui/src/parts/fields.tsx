@@ -1,9 +1,9 @@
 import type { ComponentChildren } from 'preact';
-import { useId } from 'preact/hooks';
+import { useId, useLayoutEffect } from 'preact/hooks';
 import { visible } from '../text/visible.ts';
+import { type FieldNames, useFieldError } from './form.tsx';
 
-interface FieldProps<T> {
-  readonly label: string;
+interface FieldProps<T> extends FieldNames {
   readonly value: T;
   readonly onChange: (value: T) => void;
   readonly hint?: ComponentChildren;
@@ -125,8 +125,16 @@ interface Control {
 
 type FrameProps = Omit<FieldProps<string>, 'onChange'> & { readonly children: (control: Control) => ComponentChildren };
 
-function Field({ label, value, hint, error, required = false, children }: FrameProps) {
+function Field({ label, name, isRepeated, value, hint, error: given, required = false, children }: FrameProps) {
   const id = useId();
+  const ofForm = useFieldError({ label, name, isRepeated });
+  const error = ofForm ?? given;
+  useLayoutEffect(() => {
+    if (ofForm === undefined) return;
+    const control = document.getElementById(id);
+    control?.closest('details')?.setAttribute('open', '');
+    control?.focus();
+  }, [ofForm, id]);
   const below = error ?? hint;
   const described = below === undefined ? undefined : `${id}-below`;
   return (
@@ -141,7 +149,12 @@ function Field({ label, value, hint, error, required = false, children }: FrameP
         'aria-describedby': described,
       })}
       {below !== undefined && (
-        <p id={described} class={error === undefined ? 'small muted' : 'small bad'}>
+        <p
+          id={described}
+          class={error === undefined ? 'small muted' : 'small bad'}
+          role={ofForm === undefined ? undefined : 'alert'}
+        >
+          {ofForm !== undefined && <span class="unseen">{label}: </span>}
           {below}
         </p>
       )}

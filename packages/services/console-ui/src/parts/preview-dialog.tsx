@@ -1,9 +1,6 @@
 import type { ComponentChildren } from 'preact';
-import { useState } from 'preact/hooks';
-import { useAction } from '../api/use-action.ts';
-import { Button } from './button.tsx';
 import { FormDialog } from './dialog.tsx';
-import { ErrorNote } from './states.tsx';
+import { FormButton, useVerdict } from './form.tsx';
 
 interface PreviewDialogProps<Plan> {
   readonly title: string;
@@ -31,13 +28,10 @@ export function PreviewDialog<Plan>({
   children,
   ...dialog
 }: PreviewDialogProps<Plan>) {
-  const action = useAction();
-  const [last, setLast] = useState<{ readonly key: string; readonly plan: Plan }>();
-  const key = JSON.stringify(inputs);
-  const plan = last?.key === key ? last.plan : undefined;
+  const [plan, setPlan] = useVerdict<Plan>(inputs);
   const load = async (): Promise<void> => {
-    setLast(undefined);
-    setLast({ key, plan: await preview() });
+    setPlan(undefined);
+    setPlan(await preview());
   };
   return (
     <FormDialog
@@ -46,17 +40,12 @@ export function PreviewDialog<Plan>({
       disabled={plan === undefined || !canApply(plan)}
       onSubmit={() => (plan === undefined ? Promise.reject(new Error('Look at the preview first.')) : apply(plan))}
       buttons={
-        <Button
-          look={plan === undefined ? 'primary' : undefined}
-          disabled={action.busy}
-          onClick={() => action.run(load)}
-        >
+        <FormButton look={plan === undefined ? 'primary' : undefined} work={load}>
           Preview
-        </Button>
+        </FormButton>
       }
     >
       {children}
-      <ErrorNote error={action.error} />
       <p class="unseen" role="status">
         {plan !== undefined && 'The preview is ready.'}
       </p>

@@ -1,6 +1,7 @@
 import type { ComponentType } from 'preact';
 import { useEffect, useErrorBoundary, useState } from 'preact/hooks';
 import { Button } from '../parts/button.tsx';
+import { OpenDialogs } from '../parts/open-dialogs.tsx';
 import { Page } from '../parts/page.tsx';
 import { Empty, ErrorNote, Loading } from '../parts/states.tsx';
 import { matchPath } from '../state/address.ts';
@@ -52,5 +53,11 @@ function LazyPage({ pattern, load, name, query }: LazyPageProps) {
     );
   }
   const Loaded = loaded.get(pattern);
-  return Loaded === undefined ? <Loading /> : <Loaded name={name} query={query} />;
+  if (Loaded === undefined) return <Loading />;
+  return (
+    <>
+      <Loaded name={name} query={query} />
+      <OpenDialogs />
+    </>
+  );
 }

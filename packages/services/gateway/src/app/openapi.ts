@@ -6,6 +6,10 @@ export const ErrorShape = z
     error_code: z.int().openapi({ description: 'The HTTP status.' }),
     code: z.string().openapi({ example: 'UNKNOWN_TOPIC_OR_PARTITION' }),
     message: z.string().openapi({ description: 'What failed, and what to do.' }),
+    flaw: z
+      .object({ field: z.string(), reason: z.string() })
+      .optional()
+      .openapi({ description: 'The first field of the request that is not valid.' }),
   })
   .openapi('Error');
 

@@ -7,6 +7,7 @@ import type { Client } from '@moldau/client';
 import { type Caller, type HttpEnv, HttpError, jsonResponse, readJson } from '@moldau/http';
 import type { Context } from 'hono';
 import type { RegistryAccess } from './registries.ts';
+import { flawRejection, flawText } from './request-flaws.ts';
 
 /** What a handler may use in the name of its caller. */
 export interface Scope extends RegistryAccess {
@@ -115,18 +116,10 @@ export function parseRequestPart<Shape extends z.ZodType | undefined>(
   given: unknown,
   what: string,
 ): Parsed<Shape> {
-  const result = shape?.safeParse(given);
+  const result = shape?.safeParse(given, { error: flawText });
   if (result?.error === undefined) return result?.data as Parsed<Shape>;
-  const problems = result.error.issues
-    .slice(0, ISSUES_MAX)
-    .map(({ path, message }) =>
-      `${path.length === 0 ? '' : `${path.join('.')}: `}${message}`.slice(0, ISSUE_LENGTH_MAX),
-    );
-  throw new HttpError(400, 'INVALID_ARGUMENT', `${what} is not valid: ${problems.join('; ')}`);
+  throw flawRejection(what, result.error.issues);
 }
-
-const ISSUES_MAX = 3;
-const ISSUE_LENGTH_MAX = 300;
 
 /** Returns the query. It rejects unknown parameters, because a misspelled one would go unnoticed. @throws HttpError */
 function queryOf(c: Context<HttpEnv>, shape: Part): Record<string, unknown> {

@@ -30,6 +30,8 @@ export type Content =
       readonly isMasked: boolean;
       readonly type: SchemaType;
       readonly name: Frame['name'];
+      /** The name of a Protobuf message that is not the first of its schema. */
+      readonly message?: string | undefined;
     };
 
 /** A frame, with the outcome of the search for its schema. */
@@ -47,7 +49,7 @@ function bySchema(bytes: Uint8Array, framing: Framing): Content {
   const { name, schema } = framing;
   if ('missing' in schema) return { kind: 'bytes', bytes, isMasked: false, error: schema.missing };
   try {
-    return { kind: 'schema', json: jsonBySchema(framing, schema), bytes, isMasked: false, type: schema.type, name };
+    return { kind: 'schema', ...jsonBySchema(framing, schema), bytes, isMasked: false, type: schema.type, name };
   } catch (error) {
     if (!(error instanceof MisfitError || error instanceof MalformedBytesError)) throw error;
     return { kind: 'bytes', bytes, isMasked: false, error: `the bytes do not fit schema ${name}: ${error.message}` };
@@ -55,11 +57,18 @@ function bySchema(bytes: Uint8Array, framing: Framing): Content {
 }
 
 /** @throws MisfitError, MalformedBytesError */
-function jsonBySchema({ payload, indexesInHeader }: Frame, schema: Schema): string {
-  if (schema.type === 'JSON') return jsonTextOf(payload) ?? stringifyJson(schema.decode(payload));
-  if (schema.type === 'AVRO') return stringifyJson(schema.decode(payload));
-  const message = readMessageIndexes(indexesInHeader ?? payload);
-  return stringifyJson(schema.decode(indexesInHeader ? payload : message.payload, message.messageIndexes));
+function jsonBySchema(
+  { payload, indexesInHeader }: Frame,
+  schema: Schema,
+): { json: string; message?: string | undefined } {
+  if (schema.type === 'JSON') return { json: jsonTextOf(payload) ?? stringifyJson(schema.decode(payload)) };
+  if (schema.type === 'AVRO') return { json: stringifyJson(schema.decode(payload)) };
+  const { messageIndexes, payload: rest } = readMessageIndexes(indexesInHeader ?? payload);
+  const path = messageIndexes.join();
+  return {
+    json: stringifyJson(schema.decode(indexesInHeader ? payload : rest, messageIndexes)),
+    message: path === '0' ? undefined : schema.messages.find(({ indexes }) => indexes.join() === path)?.name,
+  };
 }
 
 function applyMask(content: Exclude<Content, { kind: 'hidden' }>, paths: Exclude<Mask, 'whole'>): Content {

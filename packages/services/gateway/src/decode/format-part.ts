@@ -31,6 +31,7 @@ export function formatPart(
     size: content.isMasked ? null : content.bytes.length,
     ...(content.kind === 'schema' &&
       (typeof content.name === 'number' ? { schema_id: content.name } : { schema_guid: content.name })),
+    ...(content.kind === 'schema' && content.message !== undefined && { message: content.message }),
     ...(content.isMasked && { masked: true }),
     ...(isCut && { truncated: true }),
     ...(error !== undefined && { error }),

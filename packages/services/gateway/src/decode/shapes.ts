@@ -47,6 +47,7 @@ export const DecodedPart = z
     size: z.int().nullable().openapi({ description: 'In bytes; null if something is masked.' }),
     schema_id: z.int().optional(),
     schema_guid: z.string().optional(),
+    message: z.string().optional().openapi({ description: 'The Protobuf message, unless it is the first.' }),
     masked: z.literal(true).optional().openapi({ description: 'The data is not that of the record, in any format.' }),
     truncated: z.literal(true).optional().openapi({ description: 'The data is a string: the start of its text.' }),
     error: z.string().optional().openapi({ description: 'Why the data has another type than it should have.' }),

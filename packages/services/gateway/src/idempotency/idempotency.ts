@@ -11,8 +11,9 @@ import { type Client, MoldauError } from '@moldau/client';
 import { HttpError } from '@moldau/http';
 import type { Outcome } from '../app/record-outcome.ts';
 import type { Scope } from '../app/route.ts';
-import { KEY_TOPIC, KeyLog } from './key-log.ts';
+import { KEY_TOPIC, KeyLog, type KeyStore } from './key-log.ts';
 import type { KeyEvent, KeyState } from './key-table.ts';
+import { MemoryKeyLog } from './memory-key-log.ts';
 
 /** A request with an Idempotency-Key. */
 export interface KeyedRequest {
@@ -22,6 +23,9 @@ export interface KeyedRequest {
   readonly request: readonly [string, Uint8Array];
 }
 
+/** Where keys are kept: in a topic, by a client with the server's own login, in the server's memory, or nowhere. */
+export type KeyHome = Client | 'memory' | undefined;
+
 const KEY_LENGTH_MAX = 255;
 /** A repetition waits this long for the request that owns its key. */
 const OWNER_WAIT_MS = 10_000;
@@ -30,12 +34,11 @@ const CLAIM_MS_MAX = 300_000;
 
 export class Idempotency {
   readonly counts = { first: 0, replayed: 0 };
-  readonly #client: Client | undefined;
-  #log: Promise<KeyLog> | undefined;
+  readonly #home: KeyHome;
+  #log: Promise<KeyStore> | undefined;
 
-  /** @param client with the server's own login; undefined if the server offers no keys */
-  constructor(client: Client | undefined) {
-    this.#client = client;
+  constructor(home: KeyHome) {
+    this.#home = home;
   }
 
   /** Returns the outcomes of `write`, or those of the first request with this key. @throws HttpError */
@@ -58,6 +61,12 @@ export class Idempotency {
       digest: hashOf(...request),
     };
     const log = await this.#opened(logger).catch(unavailable);
+    // Memory has only the keys of this process, and the first request may have reached another one.
+    if (this.#home === 'memory' && c.req.header('idempotency-repeated') && !log.table.get(claim.key, Date.now())) {
+      const message =
+        'this server knows nothing of the first attempt, which may have reached another one, or this one before a restart: look for the record in the topic';
+      throw new HttpError(409, 'OUTCOME_UNKNOWN', message);
+    }
     const earlier = await this.#claim(log, claim, logger).catch(unavailable);
     this.counts[earlier === undefined ? 'first' : 'replayed']++;
     if (earlier !== undefined) return { outcomes: earlier, isReplayed: true };
@@ -77,7 +86,7 @@ export class Idempotency {
   }
 
   /** Returns undefined when this request owns the key, or the outcomes of the request that does. */
-  async #claim(log: KeyLog, claim: KeyEvent, logger: Logger): Promise<Outcome[] | undefined> {
+  async #claim(log: KeyStore, claim: KeyEvent, logger: Logger): Promise<Outcome[] | undefined> {
     const stateOf = (): KeyState | undefined => log.table.get(claim.key, Date.now());
     const deadlineMs = performance.now() + OWNER_WAIT_MS;
     for (;;) {
@@ -114,14 +123,15 @@ export class Idempotency {
   }
 
   /** Opens the log at the first key, so that a gateway without keys needs no topic and no right. */
-  async #opened(logger: Logger): Promise<KeyLog> {
-    if (this.#client === undefined)
+  async #opened(logger: Logger): Promise<KeyStore> {
+    if (this.#home === undefined)
       throw new HttpError(
         501,
         'IDEMPOTENCY_UNAVAILABLE',
         `this server keeps no Idempotency-Key: start the gateway with a login that may read and write ${KEY_TOPIC}`,
       );
-    const opening = this.#log ?? KeyLog.open(this.#client, logger);
+    const opening: Promise<KeyStore> =
+      this.#log ?? (this.#home === 'memory' ? Promise.resolve(new MemoryKeyLog()) : KeyLog.open(this.#home, logger));
     this.#log = opening;
     const forget = (): void => {
       if (this.#log === opening) this.#log = undefined;
@@ -138,7 +148,7 @@ export class Idempotency {
 }
 
 /** Records the result of a key. If that fails, the caller still gets its response, and the key stays claimed. */
-async function settle(log: KeyLog, event: KeyEvent, response: Uint8Array | null, logger: Logger): Promise<void> {
+async function settle(log: KeyStore, event: KeyEvent, response: Uint8Array | null, logger: Logger): Promise<void> {
   await log.append(event, response).catch((err: unknown) => logger.warn('gateway.idempotency_key_unsettled', { err }));
 }
 

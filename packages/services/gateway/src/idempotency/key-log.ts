@@ -15,6 +15,9 @@ const CALL_MS_MAX = 20_000;
 /** The log is kept longer than its keys, because the clocks of the gateways and the brokers may differ. */
 const SKEW_MS_MAX = 3_600_000;
 
+/** What keeps the keys: a topic, or the memory of a server. */
+export type KeyStore = Pick<KeyLog, keyof KeyLog>;
+
 export class KeyLog {
   readonly table = new KeyTable();
   readonly #client: Client;

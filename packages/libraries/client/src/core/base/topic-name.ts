@@ -9,8 +9,8 @@ import { MoldauError } from './errors.ts';
  */
 export function checkTopicName(name: unknown): void {
   if (typeof name === 'string' && name !== '') return;
-  const given = name === '' ? 'empty' : String(name);
-  throw new MoldauError('INVALID_ARGUMENT', `the name of a topic must be text that is not empty, not ${given}`);
+  const problem = name === '' ? 'is empty' : `must be text, not ${String(name)}`;
+  throw new MoldauError('INVALID_ARGUMENT', `the name of a topic ${problem}`);
 }
 
 export function checkTopicNames(names: readonly string[]): void {
