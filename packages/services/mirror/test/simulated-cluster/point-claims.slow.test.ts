@@ -92,7 +92,7 @@ test('point: without one, a single copy is searched for splits too', () =>
     });
   }));
 
-test('point: an offline partition holds up no offset of a mirror without transactions', () =>
+test('point: an offline partition holds up no offset of a source without transactions', () =>
   MirrorWorld.run({ brokers: 3 }, async (world) => {
     const { east, west } = world;
     const configs = { 'min.insync.replicas': '1' };
@@ -104,6 +104,22 @@ test('point: an offline partition holds up no offset of a mirror without transac
     east.brokers[2]?.losePower();
     await east.admin.alterGroupOffsets('reader', [{ topic: 'plain', partition: 0, offset: 1n }]);
     await world.until('the offset is copied', async () => (await west.admin.listGroups()).length === 1);
+  }));
+
+test('point: no offset passes a first transaction that lies only in an offline partition', () =>
+  MirrorWorld.run({ brokers: 3 }, async (world) => {
+    const { east, west } = world;
+    const configs = { 'min.insync.replicas': '1' };
+    await east.admin.createTopics(topics('plain'));
+    await world.link();
+    world.copier();
+    await world.sleep(5_500);
+    await east.admin.createTopics([{ name: 'lone', assignments: [{ brokerIds: [3] }], configs }]);
+    await book(east, 'one', 1n, ['lone']);
+    east.brokers[2]?.losePower();
+    await world.sleep(25_000);
+    expect(await offsetsOf(west.client, 'clerk', CALL)).toEqual([]);
+    expect(await world.problems()).toMatch(/lone-0 has no leader/);
   }));
 
 test('point: while it stands still, its input is kept and the status says what it waits for', () =>

@@ -38,18 +38,26 @@ export interface Noted extends Omit<CutNotes, 'marks'> {
 export function selectionOf(image: ClusterImage, { access, request }: CutCaller): Selection {
   enforce(access.unconfirmedRejection());
   const named = new Set(request.topicIds);
+  const skipsOffline = request.isCheck && !mayHaveTransactions(image);
   const [read, described]: [TopicImage[], TopicImage[]] = [[], []];
   for (const topic of image.topics.values()) {
     const { name, topicId } = topic;
     const isScoped = isInScope(request.scope, name);
     if ((isScoped || (named.has(topicId) && !isInternalTopic(name))) && access.allows('consume', name))
-      read.push(request.isCheck && !named.has(topicId) ? withLeaders(topic) : topic);
+      read.push(skipsOffline && !named.has(topicId) ? withLeaders(topic) : topic);
     if (isScoped && access.allows('describeTopic', name)) described.push(topic);
   }
   return { read, described };
 }
 
-/** A mirror without transactions must not wait for a partition that is offline. */
+/** Only a leader knows whether its log has transactions. But a cluster has none before it coordinates or copies one. */
+function mayHaveTransactions(image: ClusterImage): boolean {
+  return (
+    topicByName(image, TRANSACTIONS_TOPIC) !== undefined ||
+    image.mirrorPoints.values().some(({ marks }) => marks.size > 0)
+  );
+}
+
 function withLeaders(topic: TopicImage): TopicImage {
   return { ...topic, partitions: topic.partitions.filter(({ leader }) => leader !== NO_LEADER) };
 }
