@@ -24,7 +24,7 @@ import { abortUndecided } from '../history/undecided-transactions.ts';
 import type { Runner } from '../link/move.ts';
 import type { StoredPoint } from '../point/point-calls.ts';
 import { isOfTransaction } from '../point/point-plan.ts';
-import { type PointPositions, preparePositions, previewOffsets } from './point-positions.ts';
+import { type PointPositions, preparePositions, previewPositions } from './point-positions.ts';
 import { stopTopics } from './promotion.ts';
 
 export type Outcome = Pick<FailoverPoint, 'cutMs' | 'savedTopic' | 'offPoint' | 'markedMs'>;
@@ -82,18 +82,27 @@ export class CutBack {
     return end;
   }
 
-  /** Returns what the cut would remove from a copy, and its outcome. It changes nothing. */
-  async preview(target: Client, stopped: Stopped, call: Call): Promise<{ tails: Tail[]; outcome: Outcome }> {
-    const outcome = { ...this.#outcomeOf(stopped) };
-    outcome.offPoint ||= await previewOffsets(target, stopped.copy, this.#positions, call);
-    return { tails: await this.#tailsOf(target, stopped, call), outcome };
+  /** Returns the function that says what a whole failover would remove from one of these copies. It changes nothing. */
+  async preview(
+    runner: Pick<Runner, 'target' | 'store' | 'name'>,
+    copies: readonly ConfiguredTopic[],
+    call: Call,
+  ): Promise<(stopped: Stopped) => Promise<{ readonly tails: Tail[]; readonly outcome: Outcome }>> {
+    const plan = { ...runner, move: { topics: [], groups: [] }, cutMs: this.#timeMs, positions: this.#positions };
+    const positions = await previewPositions(plan, copies, call);
+    return async (stopped) => ({
+      tails: await this.#tailsOf(runner.target, stopped, call),
+      outcome: await this.#settle(stopped, positions),
+    });
   }
 
-  /** Says whether the cut brings a copy to the point. */
-  #outcomeOf(stopped: Stopped): Outcome {
+  /** Settles the offsets of a copy, and says whether it is then at the point. */
+  async #settle(stopped: Stopped, positions: PointPositions): Promise<Outcome> {
     const cutMs = this.#timeMs;
     const isMarked = this.#marksOf(stopped).length > 0;
-    return { cutMs, savedTopic: '', offPoint: this.#offPoint(stopped), markedMs: isMarked ? cutMs : 0 };
+    const unset = await positions.settle(stopped.copy);
+    const offPoint = this.#offPoint(stopped) || unset || (isMarked ? positions.offPoint : '');
+    return { cutMs, savedTopic: '', offPoint, markedMs: isMarked ? cutMs : 0 };
   }
 
   /** Returns the function that cuts one of these copies. It also returns whether the ends of the copy have changed. */
@@ -117,10 +126,7 @@ export class CutBack {
     await mapConcurrently(tails, ({ at, offset, endOffset: expectedEnd }) =>
       truncateMirrored(target, at, { offset, expectedEnd }, call),
     );
-    const unset = await work.positions.settle(copy);
-    const outcome = { ...this.#outcomeOf(stopped), savedTopic };
-    outcome.offPoint ||= unset || (outcome.markedMs > 0 ? work.positions.offPoint : '');
-    return { outcome, isCut: tails.length > 0 };
+    return { outcome: { ...(await this.#settle(stopped, work.positions)), savedTopic }, isCut: tails.length > 0 };
   }
 
   async #tailsOf(target: Client, stopped: Stopped, call: Call): Promise<Tail[]> {

@@ -20,11 +20,20 @@ type Named = Pick<Topic, 'name' | 'topicId'>;
 /** By the id of their topic. */
 type Positions = ReadonlyMap<string, readonly PointPosition[]>;
 
-interface Work extends Runner {
-  readonly move: MirrorMove;
+/** A forced failover, or a drill of one. */
+interface Plan extends Pick<Runner, 'target' | 'store' | 'name'> {
+  readonly move: Pick<MirrorMove, 'topics' | 'groups'>;
   /** The time and the offsets of the point. */
   readonly cutMs: number;
   readonly positions: Positions;
+}
+
+type Work = Plan & Runner;
+
+/** What the target has before the offsets of the point are set. */
+interface Read extends Record<'offsets' | 'starts', Positions> {
+  /** Why some are missing. */
+  readonly failures: ReadonlySet<string>;
 }
 
 export interface PointPositions {
@@ -34,42 +43,60 @@ export interface PointPositions {
   readonly settle: (copy: Named) => Promise<string>;
 }
 
-/**
- * A step also settles the topics that stay: their results may be among those that move, and the point goes with its last mark.
- *
- * @param copies those that move now
- */
+/** @param copies those that move now */
 export async function preparePositions(work: Work, copies: readonly Named[], call: Call): Promise<PointPositions> {
-  const link = work.store.link(work.name);
-  const staying = movesAll(work.move) ? [] : unmoved(link, await listCopies(work.target, link, call));
-  const moved = link.failoverPoints.map(({ topic: name, topicId, cutMs }) => ({ name, topicId, cutMs }));
-  const { offsets, starts } = await readPositions(work, [...copies, ...staying, ...moved], call);
-  const settle = async (topic: Named): Promise<string> => {
+  const { failures, ...prepared } = await prepare(work, copies, call, async (topic, { offsets, starts }) => {
     const { topicId } = topic;
     const unset = await setOffsets(work, topic, call);
     const positions = lastOfEach([...(offsets.get(topicId) ?? []), ...(work.positions.get(topicId) ?? [])]);
     await storePositions(work, topicId, { positions, 'queue-starts': starts.get(topicId) ?? [] }, call);
-    return unsetText(unset);
-  };
-  const reasons = await mapConcurrently([...staying, ...moved.filter(({ cutMs }) => cutMs === 0)], settle);
-  for (const { groupId } of [...work.positions.values()].flat())
-    if (!moves(work, groupId) && copiesGroup(link, groupId))
-      reasons.push(`group ${groupId} commits in transactions, and stays in the source`);
-  for (const { name, topicId } of moved.filter(({ cutMs }) => cutMs !== work.cutMs))
-    for (const { groupId } of offsets.get(topicId) ?? [])
-      if (copiesGroup(link, groupId) || matchesPattern(work.move.groups, groupId))
-        reasons.push(`group ${groupId} reads topic ${name}, which has moved before, so the point lacks its offsets`);
-  return { settle, offPoint: reasons.find((reason) => reason !== '') ?? '' };
+    return unset;
+  });
+  for (const failure of failures) work.note(`some positions are not noted for a failback: ${failure}`);
+  return prepared;
 }
 
-/** Returns what {@link PointPositions.settle} would in a whole failover. It changes nothing. */
-export async function previewOffsets(target: Client, copy: Named, positions: Positions, call: Call): Promise<string> {
-  const groups = Map.groupBy(positions.get(copy.topicId) ?? [], ({ groupId }) => groupId);
-  const unset = await mapConcurrently([...groups], async ([groupId, own]) => {
-    const changes = await changesTo(target, { groupId, topic: copy.name, own }, call);
-    return (await wouldRefuse(target, groupId, changes, call)) ? [groupId] : [];
+/** Gives the answers of {@link preparePositions}, and changes nothing. */
+export function previewPositions(plan: Plan, copies: readonly Named[], call: Call): Promise<PointPositions> {
+  const { target, positions } = plan;
+  return prepare(plan, copies, call, async ({ name: topic, topicId }) => {
+    const groups = Map.groupBy(positions.get(topicId) ?? [], ({ groupId }) => groupId);
+    const unset = await mapConcurrently([...groups], async ([groupId, own]) => {
+      const changes = await changesTo(target, { groupId, topic, own }, call);
+      return (await wouldRefuse(target, groupId, changes, call)) ? [groupId] : [];
+    });
+    return unset.flat();
   });
-  return unsetText(unset.flat());
+}
+
+/**
+ * A step also settles the topics that stay: their results may be among those that move, and the point goes with its last mark.
+ *
+ * @param set returns the moving groups that keep other offsets than those of the point
+ */
+async function prepare(
+  plan: Plan,
+  copies: readonly Named[],
+  call: Call,
+  set: (topic: Named, read: Read) => Promise<string[]>,
+): Promise<PointPositions & Pick<Read, 'failures'>> {
+  const link = plan.store.link(plan.name);
+  const staying = movesAll(plan.move) ? [] : unmoved(link, await listCopies(plan.target, link, call));
+  const moved = link.failoverPoints.map(({ topic: name, topicId, cutMs }) => ({ name, topicId, cutMs }));
+  const read = await readPositions(plan, [...copies, ...staying, ...moved], call);
+  const settle = async (topic: Named): Promise<string> => unsetText(await set(topic, read));
+  const reasons = await mapConcurrently([...staying, ...moved.filter(({ cutMs }) => cutMs === 0)], settle);
+  for (const { groupId } of [...plan.positions.values()].flat())
+    if (!moves(plan, groupId) && copiesGroup(link, groupId))
+      reasons.push(`group ${groupId} commits in transactions, and stays in the source`);
+  for (const { name, topicId } of moved.filter(({ cutMs }) => cutMs !== plan.cutMs)) {
+    for (const { groupId } of read.offsets.get(topicId) ?? [])
+      if (copiesGroup(link, groupId) || matchesPattern(plan.move.groups, groupId))
+        reasons.push(`group ${groupId} reads topic ${name}, which has moved before, so the point lacks its offsets`);
+    for (const failure of read.failures)
+      reasons.push(`topic ${name} has moved before, and its groups are not known: ${failure}`);
+  }
+  return { settle, offPoint: reasons.find((reason) => reason !== '') ?? '', failures: read.failures };
 }
 
 function unsetText([groupId]: readonly string[]): string {
@@ -88,20 +115,16 @@ async function changesTo(
   });
 }
 
-function moves({ move }: Work, groupId: string): boolean {
+function moves({ move }: Plan, groupId: string): boolean {
   return movesAll(move) || matchesPattern(move.groups, groupId);
 }
 
 /** A group that the point lacks may have committed its first transaction in the source after it. */
-async function readPositions(
-  { target, store, name, note }: Runner,
-  topics: readonly Named[],
-  call: Call,
-): Promise<Record<'offsets' | 'starts', Positions>> {
+async function readPositions({ target, store, name }: Plan, topics: readonly Named[], call: Call): Promise<Read> {
   const ids = new Map(topics.map((topic) => [topic.name, topic.topicId]));
   const [offsets, starts]: [PointPosition[], PointPosition[]] = [[], []];
-  const noteFailure = (error: unknown): void =>
-    note(`some positions are not noted for a failback: ${failureOf(error, call.signal).message}`);
+  const failures = new Set<string>();
+  const noteFailure = (error: unknown): void => void failures.add(failureOf(error, call.signal).message);
   const readGroup = async (groupId: string, limited: Call): Promise<void> => {
     for (const { topic, partition, offset, metadata } of await offsetsOf(target, groupId, limited)) {
       const topicId = ids.get(topic);
@@ -121,7 +144,7 @@ async function readPositions(
     ]),
   ).catch(noteFailure);
   const byTopic = (all: readonly PointPosition[]): Positions => Map.groupBy(all, ({ topicId }) => topicId);
-  return { offsets: byTopic(offsets), starts: byTopic(starts) };
+  return { offsets: byTopic(offsets), starts: byTopic(starts), failures };
 }
 
 /**

@@ -64,10 +64,11 @@ export async function drill(
   }
   const endOf = (at: CopyPartition): MirroredResult => present(ends.get(partitionKey(at)), 'the end of a copy');
   const cutBack = CutBack.of(await readPoint(target, link, call), { store, name });
+  const preview = await cutBack?.preview({ target, store, name }, copies, call);
   const aborted = new Map([...ends].map(([key, { openTransactions }]) => [key, openTransactions]));
   const ofCopies = await mapConcurrently(copies, async (copy) => {
     const stopped = { copy, ends: partitionsOf(copy).map(endOf) };
-    const { tails = [], outcome = NOT_CUT } = (await cutBack?.preview(target, stopped, call)) ?? {};
+    const { tails = [], outcome = NOT_CUT } = (await preview?.(stopped)) ?? {};
     const endOffsets = stopped.ends.map(({ endOffset }) => endOffset);
     for (const { at, offset, open } of tails) {
       endOffsets[at.partition] = offset;

@@ -1,7 +1,7 @@
 /** No offset of a group and no state of a queue gets ahead of its results. */
 import { string } from '@moldau/client';
 import { expect, test } from 'vitest';
-import { changeLink, failBack, planFailback, type RecoveryPoint } from '../../src/index.ts';
+import { changeLink, drill, failBack, planFailback, type RecoveryPoint } from '../../src/index.ts';
 import { offsetsOf } from '../../src/sync/groups/group-commits.ts';
 import { CALL, LINK, MirrorWorld, type Site } from './mirror-world.ts';
 
@@ -172,6 +172,7 @@ test('positions: the point is not claimed for a group whose input has moved befo
     await holdPoint(world);
     await book(east, 'two');
     await world.failOver(false, { step: { topics: ['input'], groups: [] } });
+    expect(isClaimed((await drill(world.clusters(), LINK, CALL)).points)).toBe(false);
     destroy(east);
     expect([isClaimed(await world.failOver(true)), await offsetOf(west)]).toEqual([false, 1]);
     for (const machine of east.machines) machine.start();
