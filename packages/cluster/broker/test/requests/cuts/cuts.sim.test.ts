@@ -125,8 +125,8 @@ test('cuts: a partition without a leader fails only its own callers, and begins 
   const { world } = await afterCommit('leaderless');
   world.controller.createTopic('dead', [[4]]);
   await world.run(100);
-  expect(await world.ask()).toMatch(/^retriable .*: dead-0 has no leader/);
-  expect(namesIn(await world.cut({ isCheck: true }))).toEqual(['a', 'b']);
+  for (const isCheck of [false, true])
+    expect(await world.ask({ isCheck })).toMatch(/^retriable .*: dead-0 has no leader/);
   expect(world.holds).toEqual([]);
   const outcomes = await world.settle(Promise.all([world.send(), world.send(scoped({ topics: ['a'] }))]));
   expect(outcomes).toMatchObject([expect.stringContaining('dead-0'), { topics: [{ name: 'a' }] }]);
