@@ -97,19 +97,19 @@ describe('console changes', () => {
       .getByRole('link', { name: 'ACLs' })
       .click();
 
-    await openDialog(page, 'Create ACLs', { Match: 'Prefix', Name: 'a&b=' });
-    for (const operation of ['Read', 'Write']) await dialog.getByLabel(operation).check();
+    await openDialog(page, 'Create ACLs', { Resource: 'Group', Match: 'Prefix', Name: 'a&b=' });
+    for (const operation of ['Read', 'Delete']) await dialog.getByLabel(operation, { exact: true }).check();
     await confirm(dialog, 'Create');
-    await confirm(await openDialog(page, 'Delete: allow User:.. to write on topic prefix a&b='), 'Delete');
+    await confirm(await openDialog(page, 'Delete: allow User:.. to delete on group prefix a&b='), 'Delete');
     await until(
       'only the ACL for reading is left',
       async () => (await admin.describeAcls()).map(({ operation }) => operation).join() === 'read',
     );
     await press(await openDialog(page, 'Check access', { Operation: 'Delete', Name: 'a&b=c' }), 'Check');
-    await shown(page, 'Denied.');
+    await shown(page, 'Denied. The resource has no ACL');
 
     await visit(page, '/quotas');
-    await confirm(await openDialog(page, 'Set quotas', { User: '..', Produce: '1048576', Consume: '2048' }), 'Save');
+    await confirm(await openDialog(page, 'Set quotas', { User: '..', Produce: '1MiB', Consume: '2048' }), 'Save');
     await shown(page, '1.00 MiB/s');
     await confirm(await openDialog(page, 'Edit user ..', { Produce: '' }), 'Save');
     await page.getByRole('row', { name: /– 2\.00 KiB\/s/ }).waitFor();

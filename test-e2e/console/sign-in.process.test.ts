@@ -36,13 +36,23 @@ test('console sign-in: a link opens after it, with the rights of the user, until
   await press(page, 'Sign in');
   await page.getByRole('link', { name: 'hers' }).waitFor();
   expect(await page.getByText('secret').count()).toBe(0);
+  const offered = () => page.locator('main .button').allTextContents();
+  await visit(page, '/topics/hers/partitions');
+  await shown(page, 'Partition 0');
+  expect(await offered()).toEqual(['Show in flow']);
   await visit(page, '/acls');
   await shown(page, 'You are not allowed to see this');
 
-  await page.context().clearCookies();
-  await visit(page, '/topics');
+  await admin.createAcls([
+    { principal: 'User:ann', operation: 'create', resourceType: 'topic', resourceName: 'h', patternType: 'prefixed' },
+  ]);
+  login.Password = 'longer still';
+  await admin.setPassword({ name: login.User, password: login.Password });
+  await visit(page, '/topics/hers/partitions');
+  await shown(page, 'You were signed out: the brokers no longer accept your login');
   await fill(page, login);
   await press(page, 'Sign in');
+  await expect.poll(offered, { timeout: 30_000 }).toEqual(['Show in flow', 'Fork topic']);
   await Promise.all([page.waitForEvent('load'), press(page, 'Sign out')]);
   await shown(page, 'Sign in to Moldau');
   // The page would go on asking a console that has ended.

@@ -110,7 +110,12 @@ test('ACLs: moldau acl manages them and names the rule that decides, and the aud
     ['admin', 'user team list --user bob --no-headers', 0, /^ops +bob\n$/],
     ['admin', 'acl delete --user bob', 2, /deletes 2 ACLs/],
     ['admin', 'acl delete --user bob --write st* -y', 0, /prefixed/],
-    ['admin', 'acl list --user bob --no-headers', 0, /^User:bob +allow +read.*\n$/],
+    [
+      'admin',
+      'acl list --user bob --no-headers',
+      0,
+      /^Group:ops +allow.*\nUser:\* +deny.*\nUser:bob +allow +read.*\n$/,
+    ],
   ];
   for (const [user, line, code, said] of steps) {
     const { out, err, ...ended } = await as(user, line);

@@ -105,6 +105,7 @@ export { ANONYMOUS_PRINCIPAL, userPrincipal } from './principal.ts';
 export { printable, printableLines } from './printable.ts';
 export { listValue, type Property, readProperties } from './properties.ts';
 export { letterBytesMax, QUEUE_RULE_RANGES } from './queue-limits.ts';
+export { parseQuota } from './quota-values.ts';
 export { RecentlyUsed } from './recently-used.ts';
 export { checkCount, type Denial, enforce } from './request-checks.ts';
 export { RAISE_LEVEL_COMMAND, requiredLevel } from './required-level.ts';

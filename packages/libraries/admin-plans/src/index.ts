@@ -1,4 +1,5 @@
 export { silentVoters, VOTER_SILENT_MS } from '@moldau/metadata';
+export { accessRule, aclsApplyingTo } from './access.ts';
 export { type Call, unlessRejected } from './call.ts';
 export { diagnose } from './diagnose.ts';
 export { planFactor } from './factor-plan.ts';

@@ -17,6 +17,8 @@ export interface SessionInfo {
   /** The viewer's name; null without a login. */
   readonly user: string | null;
   readonly csrf_token: string;
+  /** Why the browser's session has ended; null if it had none, or still has one. */
+  readonly end_reason: string | null;
   readonly is_read_only: boolean;
   readonly is_masking: boolean;
   readonly version: string;

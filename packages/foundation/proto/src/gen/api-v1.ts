@@ -2959,7 +2959,10 @@ export const DescribeAclsResponse: MessageCodec<DescribeAclsResponse> = messageC
 });
 
 export interface CheckAccessRequest {
-  /** "User:name" with its stored teams, or "Group:name" for a user who has only that team. */
+  /**
+   * "User:name" with its stored teams, or "Group:name" for a user who has only that team. Empty: the caller at its
+   * own address, who needs no right to ask. An empty resource_name then stands for any resource.
+   */
   readonly principal: string;
   /** IP address of the client. Empty: that of the caller. */
   readonly host: string;

@@ -804,7 +804,12 @@ export class Admin {
     await alterTeams(this.#source, 'removals', memberships, options);
   }
 
-  /** Asks a broker whether it would allow an operation, and why. Needs gRPC addresses. @throws MoldauError */
+  /**
+   * Asks a broker whether it would allow an operation, and why. Needs gRPC addresses. An empty `principal` is this client,
+   * which needs no right to ask about itself. An empty `resourceName` then stands for any resource.
+   *
+   * @throws MoldauError
+   */
   async checkAccess(check: AccessCheck, options: AdminOptions = {}): Promise<AccessDecision> {
     this.#warn('checkAccess', options, CALL_OPTIONS);
     return await checkAccess(this.#source, check, options);

@@ -1,5 +1,6 @@
 import type { BackupList, RestorePointData } from '@moldau/gateway';
 import { CLUSTER, send } from '../api/request.ts';
+import { onCluster } from '../api/rights.ts';
 import { useGet } from '../api/use-load.ts';
 import { Badge } from '../parts/badge.tsx';
 import { ConfirmButton } from '../parts/confirm-button.tsx';
@@ -170,7 +171,13 @@ function SwitchOn() {
     return 'Switched backups on.';
   };
   return (
-    <ConfirmButton look="primary" text="Switch on" question="Switch backups on?" onConfirm={switchOn}>
+    <ConfirmButton
+      needs={onCluster('ALTER_CONFIGS')}
+      look="primary"
+      text="Switch on"
+      question="Switch backups on?"
+      onConfirm={switchOn}
+    >
       The brokers copy all records to their bucket, except those of topics with <code>remote.storage.enable=false</code>
       . From then on they make restore points.
     </ConfirmButton>

@@ -1,6 +1,7 @@
 import type { DeletedTopicData, MadeTopicData, ResourceList, UndeleteTopicRequest } from '@moldau/gateway';
 import { useState } from 'preact/hooks';
 import { CLUSTER, send } from '../api/request.ts';
+import { onTopic } from '../api/rights.ts';
 import { useGet } from '../api/use-load.ts';
 import { ChangeButton, FormDialog } from '../parts/dialog.tsx';
 import { TextField } from '../parts/fields.tsx';
@@ -38,6 +39,7 @@ export function DeletedTopics() {
               cell: (topic) => (
                 <>
                   <ChangeButton
+                    needs={onTopic('CREATE')}
                     look="quiet"
                     label={`Undelete ${topic.topic_name}`}
                     dialog={(close) => <Undelete topic={topic} onClose={close} />}
@@ -45,6 +47,7 @@ export function DeletedTopics() {
                     Undelete
                   </ChangeButton>
                   <ChangeButton
+                    needs={onTopic('DELETE', topic.topic_name)}
                     look="quiet"
                     danger
                     label={`Purge ${topic.topic_name}`}

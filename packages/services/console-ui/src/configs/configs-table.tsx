@@ -2,6 +2,7 @@ import { withoutUnit } from '@moldau/base';
 import type { AlterConfigsRequest, ConfigData, ResourceList } from '@moldau/gateway';
 import { useState } from 'preact/hooks';
 import { send } from '../api/request.ts';
+import { type Needs, onCluster, useMay } from '../api/rights.ts';
 import { useGet } from '../api/use-load.ts';
 import { Badge } from '../parts/badge.tsx';
 import { ConfirmButton } from '../parts/confirm-button.tsx';
@@ -10,7 +11,6 @@ import { Documentation } from '../parts/documentation.tsx';
 import { CheckField, TextField } from '../parts/fields.tsx';
 import { Empty, Loaded, Note } from '../parts/states.tsx';
 import { Table } from '../parts/table.tsx';
-import { useSession } from '../state/session.ts';
 import { formatBytes, formatDuration, NONE } from '../text/format.ts';
 import { compareKeys } from '../text/order.ts';
 import { visible } from '../text/visible.ts';
@@ -33,12 +33,14 @@ interface ConfigsTableProps {
   readonly owner: string;
   /** The config source that means "set on this topic, broker or cluster itself". Only such values can be reset here. */
   readonly ownSource: ConfigData['source'];
+  /** Default: AlterConfigs on the cluster. */
+  readonly needs?: Needs;
 }
 
 /** The configs of a topic, a broker or the cluster. */
-export function ConfigsTable({ path, owner, ownSource }: ConfigsTableProps) {
+export function ConfigsTable({ path, owner, ownSource, needs = onCluster('ALTER_CONFIGS') }: ConfigsTableProps) {
   const load = useGet<ResourceList<ConfigData>>(path);
-  const { is_read_only } = useSession();
+  const mayChange = useMay(needs);
   const [changedOnly, setChangedOnly] = useState(false);
   const alter = (change: AlterConfigsRequest['data'][number]): Promise<void> =>
     send('POST', `${path}:alter`, { data: [change] });
@@ -50,6 +52,7 @@ export function ConfigsTable({ path, owner, ownSource }: ConfigsTableProps) {
     <>
       {config.source === ownSource && (
         <ConfirmButton
+          needs={needs}
           look="quiet"
           text="Reset"
           label={`Reset ${config.name}`}
@@ -60,7 +63,7 @@ export function ConfigsTable({ path, owner, ownSource }: ConfigsTableProps) {
           {DELETING.test(config.name) && ' The brokers delete the records that the default does not keep.'}
         </ConfirmButton>
       )}
-      <ChangeButton look="quiet" label={`Edit ${config.name}`} dialog={edit(config)}>
+      <ChangeButton needs={needs} look="quiet" label={`Edit ${config.name}`} dialog={edit(config)}>
         Edit
       </ChangeButton>
     </>
@@ -88,7 +91,9 @@ export function ConfigsTable({ path, owner, ownSource }: ConfigsTableProps) {
                 <CheckField label="Hide defaults" value={changedOnly} onChange={setChangedOnly} />
                 {/* Kafka lists only those configs of the cluster that are set. */}
                 {ownSource === 'DYNAMIC_DEFAULT_BROKER_CONFIG' && (
-                  <ChangeButton dialog={edit(undefined)}>Set a config</ChangeButton>
+                  <ChangeButton needs={needs} dialog={edit(undefined)}>
+                    Set a config
+                  </ChangeButton>
                 )}
               </>
             }
@@ -119,7 +124,7 @@ export function ConfigsTable({ path, owner, ownSource }: ConfigsTableProps) {
                     <Badge tone={source === ownSource ? 'info' : 'plain'}>{SOURCES[source]}</Badge>
                   ),
               },
-              !is_read_only && {
+              mayChange && {
                 title: 'Actions',
                 kind: 'actions',
                 cell: (config) => !config.is_read_only && actions(config),

@@ -1,4 +1,5 @@
 import { send } from '../api/request.ts';
+import { useMay } from '../api/rights.ts';
 import { useGet } from '../api/use-load.ts';
 import { SeriesCharts } from '../charts/series-charts.tsx';
 import { FlowLink } from '../flow/flow-link.tsx';
@@ -14,7 +15,6 @@ import { ProblemsOf } from '../problems/problems-of.tsx';
 import { encoded, queryOf } from '../state/address.ts';
 import { navigate } from '../state/navigation.ts';
 import type { PageProps } from '../state/page-props.ts';
-import { useSession } from '../state/session.ts';
 import { visible } from '../text/visible.ts';
 import { type Config, type ConnectorStatus, useWorkers, useWorkersOf, workersPath } from './connect-api.ts';
 import { ConnectorState } from './connector-state.tsx';
@@ -151,7 +151,7 @@ function messagesOf(trace: string): string[] {
 }
 
 function Tasks({ path, status }: StatusProps) {
-  const { is_read_only } = useSession();
+  const mayChange = useMay();
   return (
     <Table
       title="Tasks"
@@ -168,7 +168,7 @@ function Tasks({ path, status }: StatusProps) {
           kind: 'prose',
           value: ({ note = '' }) => visible(note),
         },
-        !is_read_only && {
+        mayChange && {
           title: 'Actions',
           kind: 'actions',
           cell: ({ id }) => (

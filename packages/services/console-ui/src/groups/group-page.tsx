@@ -1,6 +1,7 @@
 import type { GroupDetail } from '@moldau/gateway';
 import { knownAtMs } from '../api/last-known.ts';
 import { ApiError, send } from '../api/request.ts';
+import { onGroup } from '../api/rights.ts';
 import { topicLink } from '../api/topic-paths.ts';
 import { useGet } from '../api/use-load.ts';
 import { TrendStat } from '../charts/lag-trend.tsx';
@@ -101,8 +102,16 @@ function Actions({ group }: { readonly group: GroupDetail }) {
   };
   return (
     <>
-      <ChangeButton dialog={(close) => <ResetOffsets group={group} onClose={close} />}>Reset offsets</ChangeButton>
-      <ConfirmButton danger text="Delete group" question={`Delete the group ${name}?`} onConfirm={remove}>
+      <ChangeButton needs={onGroup('READ', name)} dialog={(close) => <ResetOffsets group={group} onClose={close} />}>
+        Reset offsets
+      </ChangeButton>
+      <ConfirmButton
+        needs={onGroup('DELETE', name)}
+        danger
+        text="Delete group"
+        question={`Delete the group ${name}?`}
+        onConfirm={remove}
+      >
         The group loses its offsets in {pluralize(partitions.length, 'partition')}. Consumers that join it later start
         at the beginning or the end, as they are configured. The records stay.
         {members.length > 0 && <strong> Stop its {pluralize(members.length, 'member')} first.</strong>}

@@ -1,5 +1,6 @@
 import type { DecodedPart, DecodedRecord } from '@moldau/gateway';
 import type { ComponentChildren } from 'preact';
+import { onTopic, useMay } from '../api/rights.ts';
 import { placeText, type RecordPlace, SEARCH_DEFAULTS, searchLink } from '../api/search-query.ts';
 import { useAction } from '../api/use-action.ts';
 import { useLoad } from '../api/use-load.ts';
@@ -8,7 +9,6 @@ import { Button } from '../parts/button.tsx';
 import { Dialog } from '../parts/dialog.tsx';
 import { ErrorNote, Loaded } from '../parts/states.tsx';
 import { link, queryOf } from '../state/address.ts';
-import { useSession } from '../state/session.ts';
 import { formatTime, pluralize } from '../text/format.ts';
 import { isMasked, loadRecord } from './one-record.ts';
 import { isJson, PartView } from './part-view.tsx';
@@ -32,7 +32,7 @@ interface RecordDialogProps {
  * list.
  */
 export function RecordDialog({ topic, place, steps, onClose }: RecordDialogProps) {
-  const { is_read_only: isReadOnly } = useSession();
+  const mayProduce = useMay(onTopic('WRITE', topic));
   const action = useAction();
   const load = useLoad(
     `record ${topic} ${placeText(place)}`,
@@ -55,7 +55,7 @@ export function RecordDialog({ topic, place, steps, onClose }: RecordDialogProps
             Download record
           </Button>
         )}
-        {load.data && !isReadOnly && !isMasked(load.data.raw) && (
+        {load.data && mayProduce && !isMasked(load.data.raw) && (
           <a class="button" href={link`/topics/${topic}/produce` + queryOf({ record: placeText(place) })}>
             Send again…
           </a>

@@ -1,8 +1,8 @@
 import type { ComponentChildren } from 'preact';
 import { useId, useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { type Needs, useMay } from '../api/rights.ts';
 import { useAction } from '../api/use-action.ts';
 import { reloadAll } from '../api/use-load.ts';
-import { useSession } from '../state/session.ts';
 import { visible } from '../text/visible.ts';
 import { Button, type ButtonProps } from './button.tsx';
 import { TextField } from './fields.tsx';
@@ -108,15 +108,17 @@ export function FormDialog({
 }
 
 interface ChangeButtonProps extends Omit<ButtonProps, 'onClick'> {
+  /** Default: Alter on the cluster. */
+  readonly needs?: Needs | undefined;
   readonly dialog: DialogMaker;
 }
 
 /**
- * A button that opens the dialog of a change. A read-only console does not show it. The dialog keeps the data from the
+ * A button that opens the dialog of a change. Only a viewer who may make the change sees it. The dialog keeps the data from the
  * time of the click, so that newly polled data cannot point it at another item. It closes when the page's address
  * changes.
  */
-export function ChangeButton({ dialog, ...button }: ChangeButtonProps) {
-  if (useSession().is_read_only) return null;
+export function ChangeButton({ needs, dialog, ...button }: ChangeButtonProps) {
+  if (!useMay(needs)) return null;
   return <Button {...button} onClick={() => openDialog(dialog)} />;
 }

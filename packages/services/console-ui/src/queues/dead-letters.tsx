@@ -1,4 +1,5 @@
 import type { DeadLetter, DeadLetterList, QueueSummary } from '@moldau/gateway';
+import { onTopic } from '../api/rights.ts';
 import { placeText, SEARCH_DEFAULTS, searchLink } from '../api/search-query.ts';
 import { topicLink } from '../api/topic-paths.ts';
 import { useGet } from '../api/use-load.ts';
@@ -65,7 +66,9 @@ function LettersTable({
             <Name href={topicLink(topic)}>{topic}</Name>
           </p>
           {canSend && (!isWhole || list.data.some((letter) => letter.has_record)) && (
-            <ChangeButton dialog={dialog()}>Send all back</ChangeButton>
+            <ChangeButton needs={onTopic('DELETE', topic)} dialog={dialog()}>
+              Send all back
+            </ChangeButton>
           )}
         </>
       }
@@ -110,7 +113,12 @@ function LettersTable({
           kind: 'actions',
           cell: (letter) =>
             letter.has_record && (
-              <ChangeButton look="quiet" label={`Send back ${placeText(letter)}`} dialog={dialog(letter)}>
+              <ChangeButton
+                needs={onTopic('DELETE', topic)}
+                look="quiet"
+                label={`Send back ${placeText(letter)}`}
+                dialog={dialog(letter)}
+              >
                 Send back
               </ChangeButton>
             ),

@@ -1,6 +1,7 @@
 import type { Job, JobList, JobResult, QueueSummary } from '@moldau/gateway';
 import { useState } from 'preact/hooks';
 import { send } from '../api/request.ts';
+import { onGroup, useMay } from '../api/rights.ts';
 import { placeText, SEARCH_DEFAULTS, searchLink } from '../api/search-query.ts';
 import { useGet } from '../api/use-load.ts';
 import { Badge } from '../parts/badge.tsx';
@@ -11,7 +12,6 @@ import { Name } from '../parts/name.tsx';
 import { Empty, Loaded, Note } from '../parts/states.tsx';
 import { type Column, Table } from '../parts/table.tsx';
 import { Due } from '../parts/time.tsx';
-import { useSession } from '../state/session.ts';
 import { formatWord } from '../text/format.ts';
 import { visible } from '../text/visible.ts';
 import { contentText } from './content-text.ts';
@@ -65,7 +65,7 @@ export function Jobs({ queue, topics }: { readonly queue: QueueSummary; readonly
   const load = useGet<JobList>(queuePath(queue.queue_id, '/jobs', query));
   const next = load.data?.next ?? null;
   const isPaged = next !== null || cursors.length > 0;
-  const actions = !useSession().is_read_only && actionsColumn(setChange);
+  const actions = useMay(onGroup('READ', queue.queue_id)) && actionsColumn(setChange);
   return (
     <>
       <div class="row apart job-controls">

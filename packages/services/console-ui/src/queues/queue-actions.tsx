@@ -1,13 +1,13 @@
 import type { QueueDeletion, QueuePurge, QueueSummary } from '@moldau/gateway';
 import { useState } from 'preact/hooks';
 import { send } from '../api/request.ts';
+import { onGroup, useMay } from '../api/rights.ts';
 import { useLoad } from '../api/use-load.ts';
 import { Button } from '../parts/button.tsx';
 import { ConfirmButton } from '../parts/confirm-button.tsx';
 import { FormDialog } from '../parts/dialog.tsx';
 import { ErrorNote, Loading } from '../parts/states.tsx';
 import { navigate } from '../state/navigation.ts';
-import { useSession } from '../state/session.ts';
 import { visible } from '../text/visible.ts';
 import { queuePath } from './queue-path.ts';
 
@@ -19,16 +19,17 @@ type Removal = 'Purge' | 'Delete';
  */
 export function QueueActions({ name, queue }: { readonly name: string; readonly queue: QueueSummary | undefined }) {
   const [removal, setRemoval] = useState<Removal>();
-  const canChange = !useSession().is_read_only && queue !== undefined && queue.is_paused !== null;
+  const [mayPurge, mayDelete] = [useMay(onGroup('READ', name)), useMay(onGroup('DELETE', name))];
+  const canChange = queue !== undefined && queue.is_paused !== null;
   return (
     <>
       {canChange && <PauseButton queue={queue} />}
-      {canChange && (
+      {canChange && mayPurge && (
         <Button danger onClick={() => setRemoval('Purge')}>
           Purge
         </Button>
       )}
-      {canChange && (
+      {canChange && mayDelete && (
         <Button danger onClick={() => setRemoval('Delete')}>
           Delete
         </Button>
@@ -45,7 +46,12 @@ function PauseButton({ queue: { queue_id: name, is_paused } }: { readonly queue:
     return `${verb}d the queue ${name}.`;
   };
   return (
-    <ConfirmButton text={verb} question={`${verb} the queue ${name}?`} onConfirm={change}>
+    <ConfirmButton
+      needs={onGroup('ALTER_CONFIGS', name)}
+      text={verb}
+      question={`${verb} the queue ${name}?`}
+      onConfirm={change}
+    >
       {is_paused
         ? 'Its workers get the jobs that are due.'
         : 'No job starts until it is resumed. Running jobs finish, and senders and schedules still add jobs.'}

@@ -1,5 +1,6 @@
 import type { Schedule, ScheduledJob, ScheduleList } from '@moldau/gateway';
 import { send } from '../api/request.ts';
+import { onTopic } from '../api/rights.ts';
 import { useGet } from '../api/use-load.ts';
 import { ConfirmButton } from '../parts/confirm-button.tsx';
 import { Name } from '../parts/name.tsx';
@@ -75,6 +76,7 @@ function Actions({ queue, name }: { readonly queue: string; readonly name: strin
   return (
     <>
       <ConfirmButton
+        needs={onTopic('WRITE')}
         look="quiet"
         text="Run now"
         label={`Run now ${name}`}
@@ -84,6 +86,7 @@ function Actions({ queue, name }: { readonly queue: string; readonly name: strin
         The queue gets one extra job. The times of the schedule stay.
       </ConfirmButton>
       <ConfirmButton
+        needs={onTopic('WRITE', `${queue}.schedules`)}
         look="quiet"
         danger
         text="Remove"

@@ -1,6 +1,7 @@
 import type { CancelRequest, PartialList, PartitionOutcomes, ReassignmentProgress } from '@moldau/gateway';
 import { countDone } from '../api/outcomes.ts';
 import { CLUSTER, send } from '../api/request.ts';
+import { useMay } from '../api/rights.ts';
 import { useGet } from '../api/use-load.ts';
 import { ConfirmButton } from '../parts/confirm-button.tsx';
 import { ChangeButton } from '../parts/dialog.tsx';
@@ -12,7 +13,6 @@ import { Replicas } from '../parts/replicas.tsx';
 import { Empty, Loaded } from '../parts/states.tsx';
 import { Table } from '../parts/table.tsx';
 import { link } from '../state/address.ts';
-import { useSession } from '../state/session.ts';
 import { formatBytes, NONE } from '../text/format.ts';
 import { Reassign } from './reassign.tsx';
 
@@ -44,7 +44,7 @@ export function ReassignmentsPage() {
 }
 
 function Moves({ moves }: { readonly moves: readonly ReassignmentProgress[] }) {
-  const { is_read_only } = useSession();
+  const mayChange = useMay();
   return (
     <Table
       title="Moving partitions"
@@ -100,7 +100,7 @@ function Moves({ moves }: { readonly moves: readonly ReassignmentProgress[] }) {
           value: (move) => move.left_bytes,
           cell: (move) => formatBytes(move.left_bytes),
         },
-        !is_read_only && {
+        mayChange && {
           title: 'Actions',
           kind: 'actions',
           cell: (move) => (

@@ -1,5 +1,6 @@
 import { useState } from 'preact/hooks';
 import { ApiError, get, send } from '../api/request.ts';
+import { onSchemas } from '../api/rights.ts';
 import { useLoad } from '../api/use-load.ts';
 import { ChangeButton, FormDialog } from '../parts/dialog.tsx';
 import { SelectField } from '../parts/fields.tsx';
@@ -36,6 +37,7 @@ export function RuleStat({ rule, subject }: RuleProps) {
     <span class="row">
       {data.inherited && 'As the registry'}
       <ChangeButton
+        needs={onSchemas('ALTER_CONFIGS')}
         look="quiet"
         label={`Change ${rule.toLowerCase()}`}
         dialog={(close) => <ChangeRule rule={rule} subject={subject} now={data} onClose={close} />}

@@ -1,5 +1,6 @@
 import type { SchemaVersion } from '@moldau/console';
 import { send } from '../api/request.ts';
+import { onSchemas } from '../api/rights.ts';
 import { useGet } from '../api/use-load.ts';
 import { Card } from '../parts/card.tsx';
 import { ConfirmButton } from '../parts/confirm-button.tsx';
@@ -52,12 +53,14 @@ export function SubjectPage({ name, query }: PageProps) {
         version && (
           <>
             <ChangeButton
+              needs={onSchemas('CREATE')}
               disabled={shown.data === undefined}
               dialog={(close) => <RegisterSchema from={shown.data} onClose={close} />}
             >
               New version
             </ChangeButton>
             <ConfirmButton
+              needs={onSchemas('ALTER_CONFIGS')}
               danger
               text="Delete version"
               question={`Delete version ${version} of ${name}?`}
@@ -66,6 +69,7 @@ export function SubjectPage({ name, query }: PageProps) {
               New versions are no longer compared with it. {STILL_DECODED}
             </ConfirmButton>
             <ConfirmButton
+              needs={onSchemas('ALTER_CONFIGS')}
               danger
               text="Delete subject"
               question={`Delete the subject ${name}?`}

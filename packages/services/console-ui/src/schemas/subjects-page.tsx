@@ -1,5 +1,6 @@
 import type { SchemaVersion } from '@moldau/console';
 import { get, send } from '../api/request.ts';
+import { onSchemas } from '../api/rights.ts';
 import { useLoad } from '../api/use-load.ts';
 import { Badge } from '../parts/badge.tsx';
 import { ConfirmButton } from '../parts/confirm-button.tsx';
@@ -32,7 +33,12 @@ export function SubjectsPage() {
       title="Schemas"
       actions={
         load.data && (
-          <ChangeButton look="primary" icon="plus" dialog={(close) => <RegisterSchema onClose={close} />}>
+          <ChangeButton
+            needs={onSchemas('CREATE')}
+            look="primary"
+            icon="plus"
+            dialog={(close) => <RegisterSchema onClose={close} />}
+          >
             Register schema
           </ChangeButton>
         )
@@ -108,6 +114,7 @@ function Tables({ subjects: { live, deleted } }: { readonly subjects: Subjects }
 function Purge({ subject }: { readonly subject: string }) {
   return (
     <ConfirmButton
+      needs={onSchemas('ALTER_CONFIGS')}
       look="quiet"
       danger
       text="Delete permanently"

@@ -1,6 +1,7 @@
 import type { AclData, ResourceList } from '@moldau/gateway';
 import { useState } from 'preact/hooks';
 import { CLUSTER, send } from '../api/request.ts';
+import { useMay } from '../api/rights.ts';
 import { useGet } from '../api/use-load.ts';
 import { Badge } from '../parts/badge.tsx';
 import { Button } from '../parts/button.tsx';
@@ -20,12 +21,13 @@ import { CheckAccess } from './check-access.tsx';
 import { CreateAcls } from './create-acls.tsx';
 import { SlipBadge } from './slip-badge.tsx';
 
-/** The page that lists all ACLs, or those of the principal that the page's address names. */
+/** The page that lists all ACLs, or those that apply to the principal that the page's address names. */
 export function AclsPage({ query }: PageProps) {
-  const load = useGet<ResourceList<AclData>>(`${CLUSTER}/acls`);
-  const { is_read_only, protocol } = useSession();
-  const [checking, setChecking] = useState(false);
   const principal = query.get('principal') ?? '';
+  const load = useGet<ResourceList<AclData>>(`${CLUSTER}/acls${queryOf({ applies_to: principal || undefined })}`);
+  const { protocol } = useSession();
+  const mayChange = useMay();
+  const [checking, setChecking] = useState(false);
   return (
     <Page
       title="ACLs"
@@ -48,8 +50,8 @@ export function AclsPage({ query }: PageProps) {
       <Loaded load={load}>
         {({ data }) => (
           <Table
-            title={principal === '' ? 'All ACLs' : `ACLs of ${visible(principal)}`}
-            rows={data.filter((acl) => principal === '' || acl.principal === principal)}
+            title={principal === '' ? 'All ACLs' : `ACLs that apply to ${visible(principal)}`}
+            rows={data}
             rowKey={(acl) => queryOf(filterOf(acl))}
             sortBy="Principal"
             tools={principal !== '' && <a href="#/acls">Show all</a>}
@@ -85,7 +87,7 @@ export function AclsPage({ query }: PageProps) {
                 ),
               },
               { title: 'Host', value: (acl) => acl.host, cell: (acl) => <Name>{acl.host}</Name> },
-              !is_read_only && { title: 'Actions', kind: 'actions', cell: (acl) => <DeleteAcl acl={acl} /> },
+              mayChange && { title: 'Actions', kind: 'actions', cell: (acl) => <DeleteAcl acl={acl} /> },
             ]}
           />
         )}

@@ -64,7 +64,7 @@ export function CheckAccess({
         <ErrorNote error={action.error} />
         {response?.query === query && (
           <Note tone={response.is_allowed ? 'good' : 'bad'} alert>
-            <strong>{response.is_allowed ? 'Allowed.' : 'Denied.'}</strong> {sentence(response.reason)}
+            <strong>{response.is_allowed ? 'Allowed.' : 'Denied.'}</strong> {sentence(response.message)}.
           </Note>
         )}
         <div class="row end">

@@ -1,6 +1,7 @@
 import type { AlterQuotasRequest, QuotaData, ResourceList } from '@moldau/gateway';
 import { useState } from 'preact/hooks';
 import { CLUSTER, send } from '../api/request.ts';
+import { onCluster, useMay } from '../api/rights.ts';
 import { useGet } from '../api/use-load.ts';
 import { Badge } from '../parts/badge.tsx';
 import { ConfirmButton } from '../parts/confirm-button.tsx';
@@ -10,8 +11,6 @@ import { Name } from '../parts/name.tsx';
 import { Page } from '../parts/page.tsx';
 import { Empty, Loaded } from '../parts/states.tsx';
 import { type Column, Table } from '../parts/table.tsx';
-import { useSession } from '../state/session.ts';
-import { amountOf } from '../text/form-values.ts';
 import { formatByteRate, NONE } from '../text/format.ts';
 import { SlipBadge } from './slip-badge.tsx';
 
@@ -29,8 +28,20 @@ type Scope = keyof typeof SCOPES;
 
 const perSecond = (rate: number): string => `${rate}/s`;
 const QUOTAS = [
-  { name: 'producer_byte_rate', title: 'Produce', unit: 'bytes/s', format: formatByteRate, forIp: false },
-  { name: 'consumer_byte_rate', title: 'Consume', unit: 'bytes/s', format: formatByteRate, forIp: false },
+  {
+    name: 'producer_byte_rate',
+    title: 'Produce',
+    unit: 'bytes/s, such as 10MiB',
+    format: formatByteRate,
+    forIp: false,
+  },
+  {
+    name: 'consumer_byte_rate',
+    title: 'Consume',
+    unit: 'bytes/s, such as 10MiB',
+    format: formatByteRate,
+    forIp: false,
+  },
   {
     name: 'request_percentage',
     title: 'Request time',
@@ -51,13 +62,18 @@ const QUOTAS = [
 /** The quotas of users, clients and addresses. */
 export function QuotasPage() {
   const load = useGet<ResourceList<QuotaData>>(`${CLUSTER}/quotas`);
-  const { is_read_only } = useSession();
+  const mayChange = useMay(onCluster('ALTER_CONFIGS'));
   return (
     <Page
       title="Quotas"
       actions={
         load.data && (
-          <ChangeButton look="primary" icon="plus" dialog={(close) => <EditQuotas onClose={close} />}>
+          <ChangeButton
+            needs={onCluster('ALTER_CONFIGS')}
+            look="primary"
+            icon="plus"
+            dialog={(close) => <EditQuotas onClose={close} />}
+          >
             Set quotas
           </ChangeButton>
         )
@@ -90,7 +106,7 @@ export function QuotasPage() {
                   cell: ({ values }) => (values[name] === undefined ? NONE : format(values[name])),
                 }),
               ),
-              !is_read_only && { title: 'Actions', kind: 'actions', cell: (quota) => <Actions quota={quota} /> },
+              mayChange && { title: 'Actions', kind: 'actions', cell: (quota) => <Actions quota={quota} /> },
             ]}
           />
         )}
@@ -127,6 +143,7 @@ function Actions({ quota }: { readonly quota: QuotaData }) {
   return (
     <>
       <ChangeButton
+        needs={onCluster('ALTER_CONFIGS')}
         look="quiet"
         label={`Edit ${describe(entity)}`}
         dialog={(close) => <EditQuotas quota={quota} onClose={close} />}
@@ -134,6 +151,7 @@ function Actions({ quota }: { readonly quota: QuotaData }) {
         Edit
       </ChangeButton>
       <ConfirmButton
+        needs={onCluster('ALTER_CONFIGS')}
         look="quiet"
         danger
         text="Remove"
@@ -156,9 +174,9 @@ function EditQuotas({ quota, onClose }: { readonly quota?: QuotaData; readonly o
   const entity = quota?.entity ?? SCOPES[scope].map((type) => ({ type, name: names[type] || null }));
   const offered = QUOTAS.filter(({ forIp }) => forIp === entity.some(({ type }) => type === 'ip'));
   const save = (): Promise<string> => {
-    const changes = offered.flatMap(({ name, title }): (readonly [string, number | null])[] => {
+    const changes = offered.flatMap(({ name }): (readonly [string, string | null])[] => {
       const text = texts[name] ?? '';
-      if (text !== '') return [[name, amountOf(title, text)] as const];
+      if (text !== '') return [[name, text] as const];
       return quota?.values[name] === undefined ? [] : [[name, null] as const];
     });
     if (changes.length === 0) throw new Error('Give at least one limit.');

@@ -1,6 +1,7 @@
 import type { AlterTeamRequest, ResourceList, TeamMemberData } from '@moldau/gateway';
 import { useState } from 'preact/hooks';
 import { ApiError, CLUSTER, send } from '../api/request.ts';
+import { useMay } from '../api/rights.ts';
 import { useGet } from '../api/use-load.ts';
 import { ConfirmButton } from '../parts/confirm-button.tsx';
 import { ChangeButton, FormDialog } from '../parts/dialog.tsx';
@@ -14,8 +15,8 @@ import { useSession } from '../state/session.ts';
 /** The table of the memberships that the cluster stores. */
 export function TeamMembers() {
   const load = useGet<ResourceList<TeamMemberData>>(`${CLUSTER}/team-members`);
-  const { is_read_only, protocol } = useSession();
-  const mayChange = !is_read_only && protocol === 'grpc';
+  const { protocol } = useSession();
+  const mayChange = useMay() && protocol === 'grpc';
   // Apache Kafka has no teams.
   if (load.error instanceof ApiError && load.error.status === 501) return null;
   return (

@@ -1,6 +1,7 @@
 import type { ResourceList, SetPasswordRequest, UserData } from '@moldau/gateway';
 import { useState } from 'preact/hooks';
 import { CLUSTER, send } from '../api/request.ts';
+import { useMay } from '../api/rights.ts';
 import { useGet } from '../api/use-load.ts';
 import { ConfirmButton } from '../parts/confirm-button.tsx';
 import { ChangeButton, FormDialog } from '../parts/dialog.tsx';
@@ -17,7 +18,7 @@ import { TeamMembers } from './team-members.tsx';
 /** The users that log in with a password, and the stored members of teams. */
 export function UsersPage() {
   const load = useGet<ResourceList<UserData>>(`${CLUSTER}/users`);
-  const { is_read_only } = useSession();
+  const mayChange = useMay();
   const names = load.data?.data.map(({ user_name }) => user_name);
   return (
     <Page
@@ -54,7 +55,7 @@ export function UsersPage() {
                 title: 'Rights',
                 cell: ({ user_name }) => <a href={`#/acls${queryOf({ principal: `User:${user_name}` })}`}>ACLs</a>,
               },
-              !is_read_only && { title: 'Actions', kind: 'actions', cell: (user) => <Actions name={user.user_name} /> },
+              mayChange && { title: 'Actions', kind: 'actions', cell: (user) => <Actions name={user.user_name} /> },
             ]}
           />
         )}

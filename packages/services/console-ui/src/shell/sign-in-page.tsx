@@ -7,8 +7,9 @@ import { Button } from '../parts/button.tsx';
 import { Card } from '../parts/card.tsx';
 import { TextField } from '../parts/fields.tsx';
 import { Page } from '../parts/page.tsx';
-import { ErrorNote } from '../parts/states.tsx';
+import { ErrorNote, Note } from '../parts/states.tsx';
 import { session, useSession } from '../state/session.ts';
+import { visible } from '../text/visible.ts';
 
 /**
  * The form to sign in, which replaces every page while there is no session. The address is kept, so that a shared link
@@ -60,6 +61,8 @@ function LoginForm() {
   const [password, setPassword] = useState('');
   const [token, setToken] = useState('');
   const action = useAction();
+  // Load the session again, because after a 401 only the server knows why it has ended.
+  const reason = useGet<SessionInfo>('/session', 0).data?.end_reason;
   return (
     <form
       class="stack"
@@ -68,6 +71,7 @@ function LoginForm() {
         action.run(() => signIn(withToken ? { token: token.trim() } : { user, password }));
       }}
     >
+      {reason && <Note tone="warn">You were signed out: {visible(reason)}.</Note>}
       {withToken ? (
         <TextField
           label="Token"

@@ -1,3 +1,4 @@
+import { onTopic } from '../api/rights.ts';
 import { topicPath } from '../api/topic-paths.ts';
 import { ConfigsTable } from '../configs/configs-table.tsx';
 import type { PageProps } from '../state/page-props.ts';
@@ -7,7 +8,12 @@ import { TopicFrame } from './topic-frame.tsx';
 export function ConfigsPage({ name }: PageProps) {
   return (
     <TopicFrame topic={name} tab="Configs">
-      <ConfigsTable path={`${topicPath(name)}/configs`} owner={`topic ${name}`} ownSource="DYNAMIC_TOPIC_CONFIG" />
+      <ConfigsTable
+        path={`${topicPath(name)}/configs`}
+        owner={`topic ${name}`}
+        needs={onTopic('ALTER_CONFIGS', name)}
+        ownSource="DYNAMIC_TOPIC_CONFIG"
+      />
     </TopicFrame>
   );
 }

@@ -2,6 +2,7 @@ import type { PartitionSummary, TopicDetail } from '@moldau/gateway';
 import { useState } from 'preact/hooks';
 import { knownAtMs } from '../api/last-known.ts';
 import { send } from '../api/request.ts';
+import { onTopic } from '../api/rights.ts';
 import { SEARCH_DEFAULTS, searchLink } from '../api/search-query.ts';
 import { topicPath } from '../api/topic-paths.ts';
 import { useGet } from '../api/use-load.ts';
@@ -82,7 +83,10 @@ function PartitionsTable({ topic }: { readonly topic: TopicDetail }) {
       tools={
         <>
           {!isIndexed && (
-            <ChangeButton dialog={(close) => <AddPartitions topic={topic} onClose={close} />}>
+            <ChangeButton
+              needs={onTopic('ALTER', name)}
+              dialog={(close) => <AddPartitions topic={topic} onClose={close} />}
+            >
               Add partitions
             </ChangeButton>
           )}
@@ -90,7 +94,11 @@ function PartitionsTable({ topic }: { readonly topic: TopicDetail }) {
             Reassign
           </ChangeButton>
           {!isIndexed && (
-            <ChangeButton danger dialog={(close) => <DeleteRecords topic={name} onClose={close} />}>
+            <ChangeButton
+              needs={onTopic('DELETE', name)}
+              danger
+              dialog={(close) => <DeleteRecords topic={name} onClose={close} />}
+            >
               Delete records
             </ChangeButton>
           )}

@@ -1,4 +1,5 @@
 import type { ComponentChildren } from 'preact';
+import { onTopic, useMay } from '../api/rights.ts';
 import { ForkTopic } from '../backups/fork-topic.tsx';
 import { MadeTopicWarnings } from '../backups/made-topic.tsx';
 import { FlowLink } from '../flow/flow-link.tsx';
@@ -7,7 +8,6 @@ import { Page } from '../parts/page.tsx';
 import { Tabs } from '../parts/tabs.tsx';
 import { ProblemsOf } from '../problems/problems-of.tsx';
 import { link } from '../state/address.ts';
-import { useSession } from '../state/session.ts';
 import { DeleteTopic } from './delete-topic.tsx';
 
 interface TopicFrameProps {
@@ -18,10 +18,10 @@ interface TopicFrameProps {
 
 /** The heading and the tabs that all pages of a topic share. */
 export function TopicFrame({ topic, tab, children }: TopicFrameProps) {
-  const { is_read_only } = useSession();
+  const mayProduce = useMay(onTopic('WRITE', topic));
   const tabs = {
     Messages: link`/topics/${topic}/messages`,
-    ...(!is_read_only && { Produce: link`/topics/${topic}/produce` }),
+    ...(mayProduce && { Produce: link`/topics/${topic}/produce` }),
     Traffic: link`/topics/${topic}/traffic`,
     Partitions: link`/topics/${topic}/partitions`,
     Consumers: link`/topics/${topic}/consumers`,
@@ -34,8 +34,14 @@ export function TopicFrame({ topic, tab, children }: TopicFrameProps) {
       actions={
         <>
           <FlowLink kind="topic" name={topic} />
-          <ChangeButton dialog={(close) => <ForkTopic topic={topic} onClose={close} />}>Fork topic</ChangeButton>
-          <ChangeButton danger dialog={(close) => <DeleteTopic topic={topic} onClose={close} />}>
+          <ChangeButton needs={onTopic('CREATE')} dialog={(close) => <ForkTopic topic={topic} onClose={close} />}>
+            Fork topic
+          </ChangeButton>
+          <ChangeButton
+            needs={onTopic('DELETE', topic)}
+            danger
+            dialog={(close) => <DeleteTopic topic={topic} onClose={close} />}
+          >
             Delete topic
           </ChangeButton>
         </>

@@ -1,5 +1,6 @@
 import type { PartialList, TopicSummary } from '@moldau/gateway';
 import { CLUSTER } from '../api/request.ts';
+import { onTopic } from '../api/rights.ts';
 import { topicLink } from '../api/topic-paths.ts';
 import { useGet } from '../api/use-load.ts';
 import { ChangeButton } from '../parts/dialog.tsx';
@@ -26,7 +27,12 @@ export function TopicsPage({ query }: PageProps) {
     <Page
       title="Topics"
       actions={
-        <ChangeButton look="primary" icon="plus" dialog={(close) => <CreateTopic onClose={close} />}>
+        <ChangeButton
+          needs={onTopic('CREATE')}
+          look="primary"
+          icon="plus"
+          dialog={(close) => <CreateTopic onClose={close} />}
+        >
           Create topic
         </ChangeButton>
       }

@@ -1,6 +1,7 @@
 import type { OpenTransactionData, PartialList } from '@moldau/gateway';
 import { asSent } from '../api/last-known.ts';
 import { CLUSTER, send } from '../api/request.ts';
+import { onTransaction } from '../api/rights.ts';
 import { SEARCH_DEFAULTS, searchLink } from '../api/search-query.ts';
 import { useGet } from '../api/use-load.ts';
 import { Badge, type Tone } from '../parts/badge.tsx';
@@ -140,6 +141,7 @@ function Abort({ open }: { readonly open: Open }) {
   };
   return (
     <ConfirmButton
+      needs={onTransaction(id)}
       danger
       look="quiet"
       text="Abort"

@@ -14,7 +14,10 @@ import { checkCsrfToken, csrfTokenOf, type Viewers } from './viewers.ts';
 const LOGIN_LENGTH_MAX = 16_384;
 
 /** The facts about a console that `/api/session` returns. */
-export type ConsoleFacts = Omit<SessionInfo, 'needs_sign_in' | 'is_signed_in' | 'user' | 'csrf_token' | 'sso'>;
+export type ConsoleFacts = Omit<
+  SessionInfo,
+  'needs_sign_in' | 'is_signed_in' | 'user' | 'csrf_token' | 'end_reason' | 'sso'
+>;
 
 interface Parts {
   readonly callers: Callers;
@@ -42,6 +45,7 @@ export function sessionRoutes({ callers, viewers, audit, sso, facts }: Parts): H
       ...facts(),
       ...(!is_signed_in && { version: '', connect: [] }),
       ...own,
+      end_reason: is_signed_in ? null : (reason ?? null),
       sso: ofSso ?? null,
     };
     return jsonResponse(info, 200, cookie === undefined ? {} : { 'set-cookie': cookie });

@@ -6,7 +6,7 @@
 
 import { createHash, randomBytes } from 'node:crypto';
 import { setMaxListeners } from 'node:events';
-import { boundedDelayMs } from '@moldau/base';
+import { boundedDelayMs, durationText } from '@moldau/base';
 import type { KeptLogin, Login } from '@moldau/http';
 
 export interface SessionLimits {
@@ -49,6 +49,7 @@ class LocalSession implements Session {
   readonly ended: AbortSignal = this.#ending.signal;
   readonly #idle: NodeJS.Timeout;
   readonly #lifetime: NodeJS.Timeout;
+  endReason = '';
   #requests = 0;
 
   constructor({ id, user, address }: Pick<Session, 'id' | 'user' | 'address'>, login: Login, limits: SessionLimits) {
@@ -58,8 +59,14 @@ class LocalSession implements Session {
     this.user = user;
     this.login = login;
     setMaxListeners(0, this.ended);
-    this.#idle = setTimeout(() => this.#requests === 0 && this.end(), boundedDelayMs(idleMsMax)).unref();
-    this.#lifetime = setTimeout(() => this.end(), boundedDelayMs(lifetimeMsMax)).unref();
+    this.#idle = setTimeout(
+      () => this.#requests === 0 && this.end(`it was not used for ${durationText(idleMsMax)}`),
+      boundedDelayMs(idleMsMax),
+    ).unref();
+    this.#lifetime = setTimeout(
+      () => this.end(`it lasts at most ${durationText(lifetimeMsMax)}`),
+      boundedDelayMs(lifetimeMsMax),
+    ).unref();
   }
 
   hold(until: AbortSignal): void {
@@ -72,9 +79,10 @@ class LocalSession implements Session {
     until.addEventListener('abort', release, { once: true });
   }
 
-  end(): void {
+  end(reason: string): void {
     clearTimeout(this.#idle);
     clearTimeout(this.#lifetime);
+    this.endReason ||= reason;
     this.#ending.abort();
   }
 }
@@ -83,6 +91,8 @@ export class Sessions {
   readonly #limits: SessionLimits;
   /** The sessions, the oldest first. The key is the hash of the id, so that the time of a lookup reveals no id. */
   readonly #sessions = new Map<string, LocalSession>();
+  /** Why the latest sessions have ended, by the same key. */
+  readonly #endings = new Map<string, string>();
 
   constructor(limits: SessionLimits) {
     this.#limits = limits;
@@ -94,11 +104,11 @@ export class Sessions {
 
   /** Opens a session, and returns it with its id. If the user or the console has too many, the oldest session ends. */
   open(user: string, login: Login, address: string): { readonly id: string; readonly session: Session } {
-    for (const old of displacedBy(user, [...this.#sessions.values()])) old.end();
+    for (const old of displacedBy(user, [...this.#sessions.values()])) old.end('there were too many newer sessions');
     const id = randomToken();
     const session = new LocalSession({ id: hashOf(id), user, address }, login, this.#limits);
     this.#sessions.set(hashOf(id), session);
-    session.ended.addEventListener('abort', () => this.#sessions.delete(hashOf(id)), { once: true });
+    session.ended.addEventListener('abort', () => this.#forget(session), { once: true });
     return { id, session };
   }
 
@@ -106,12 +116,23 @@ export class Sessions {
     return id === undefined ? undefined : this.#sessions.get(hashOf(id));
   }
 
+  /** Returns why the session with this id has ended, if that is still known. */
+  endingOf(id: string): string | undefined {
+    return this.#endings.get(hashOf(id));
+  }
+
+  #forget({ id, endReason }: LocalSession): void {
+    this.#sessions.delete(id);
+    const [oldest] = this.#endings.set(id, endReason).keys();
+    if (this.#endings.size > SESSIONS_MAX && oldest !== undefined) this.#endings.delete(oldest);
+  }
+
   list(): readonly Session[] {
     return [...this.#sessions.values()];
   }
 
   close(): void {
-    for (const session of this.#sessions.values()) session.end();
+    for (const session of this.#sessions.values()) session.end('the console has stopped');
   }
 }
 

@@ -54,7 +54,11 @@ export class Viewers {
   async lookUp(c: ConsoleContext): Promise<Lookup> {
     const cookie = readCookie(c, 'session');
     const session = this.#sessions.find(cookie);
-    return session !== undefined || this.#sso === undefined ? { session } : await this.#sso.find(cookie);
+    if (session !== undefined) return { session };
+    const reason = cookie && this.#sessions.endingOf(cookie);
+    if (reason) return { reason };
+    if (this.#sso !== undefined) return await this.#sso.find(cookie);
+    return cookie ? { reason: 'the console was restarted, or no longer knows it' } : {};
   }
 
   /** Returns the new session and its cookie. An earlier session of the browser ends. @throws HttpError, MoldauError */

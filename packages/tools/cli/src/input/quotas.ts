@@ -1,7 +1,6 @@
+import { parseQuota } from '@moldau/base';
 import { QUOTA_NAMES, type QuotaEntity, type QuotaName } from '@moldau/client';
-import { InvalidArgumentError } from 'commander';
 import { usageError } from '../cli-error.ts';
-import { bytesPerSecond } from './byte-rate.ts';
 
 /** Stands for each user, client id or address without a quota of its own. */
 export const DEFAULT_ENTITY = '<default>';
@@ -16,18 +15,9 @@ export function quotaName(name: string): QuotaName {
 
 /** @throws CliError */
 export function quotaValue(name: string, text: string): number {
-  const problem = `${JSON.stringify(text)} is not a value of ${name}`;
-  if (!name.endsWith('_byte_rate')) {
-    if (/^\d+(\.\d+)?$/.test(text)) return Number(text);
-    throw usageError(problem, 'write a number above 0');
-  }
-  try {
-    return bytesPerSecond(text);
-  } catch (error) {
-    if (error instanceof InvalidArgumentError)
-      throw usageError(problem, 'write bytes per second, such as 10MiB or 800000');
-    throw error;
-  }
+  const value = parseQuota(name, text);
+  if (typeof value === 'number') return value;
+  throw usageError(`${JSON.stringify(text)} is not a value of ${name}`, value.advice);
 }
 
 /** Returns a text that only this entity has. */

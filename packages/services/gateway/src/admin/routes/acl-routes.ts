@@ -1,4 +1,5 @@
 import { z } from '@hono/zod-openapi';
+import { accessRule, aclsApplyingTo } from '@moldau/admin-plans';
 import { aclSlip } from '@moldau/base';
 import type { Acl, AclFilter as Filter } from '@moldau/client';
 import type { Route } from '../../app/route.ts';
@@ -16,11 +17,18 @@ export function aclRoutes(): Route[] {
         path: '/acls',
         id: 'listAcls',
         summary: 'List the ACLs that a filter selects',
-        query: AclFilter.partial(),
+        query: AclFilter.partial().extend({
+          applies_to: z
+            .string()
+            .optional()
+            .openapi({ description: 'A principal: its ACLs, those of its teams, and those for all.' }),
+        }),
         response: listOf(AclData),
       },
       async ({ admin, call, links, query }) => {
-        const acls = await admin.describeAcls(filterOf(query), call);
+        const acls = await (query.applies_to === undefined
+          ? admin.describeAcls(filterOf(query), call)
+          : aclsApplyingTo(admin, query.applies_to, filterOf(query), call));
         return links.list(
           'Acl',
           acls.map((acl) => aclData(links, acl)),
@@ -75,15 +83,21 @@ export function aclRoutes(): Route[] {
         response: AccessData,
       },
       async ({ admin, call, query }) => {
-        const resource = { resourceType: fromConstant(query.resource_type), resourceName: query.resource_name };
+        const resource = { resourceType: fromConstant(query.resource_type), resourceName: query.resource_name ?? '' };
         const check = {
           ...resource,
-          principal: query.principal,
+          principal: query.principal ?? '',
           operation: fromConstant(query.operation),
           host: query.host,
         };
         const { allowed, reason, acl, host } = await admin.checkAccess(check, call);
-        return { is_allowed: allowed, reason, acl: acl === undefined ? null : fieldsOf(acl), host };
+        return {
+          is_allowed: allowed,
+          reason,
+          message: accessRule({ allowed, reason, acl }),
+          acl: acl === undefined ? null : fieldsOf(acl),
+          host,
+        };
       },
     ),
   ];

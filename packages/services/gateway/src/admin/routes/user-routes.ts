@@ -1,5 +1,5 @@
 /** Users with passwords, and quotas. */
-import { present, quotaSlip, userSlip } from '@moldau/base';
+import { parseQuota, present, quotaSlip, userSlip } from '@moldau/base';
 import { MoldauError, type QuotaEntity, type UserDescription } from '@moldau/client';
 import type { Route } from '../../app/route.ts';
 import { adminRoute } from '../admin-route.ts';
@@ -79,7 +79,7 @@ export function userRoutes(): Route[] {
         subject: ({ body }) => body,
       },
       ({ admin, call, body }) =>
-        admin.alterQuotas([{ entity: entityOf(body.entity), values: body.values }], {
+        admin.alterQuotas([{ entity: entityOf(body.entity), values: valuesOf(body.values) }], {
           ...call,
           validateOnly: body.validate_only,
         }),
@@ -111,4 +111,14 @@ function entityOf(parts: QuotaData['entity']): QuotaEntity {
   if (names.size < parts.length)
     throw new MoldauError('INVALID_ARGUMENT', 'the entity has a type twice: give each once');
   return Object.fromEntries(ENTITY_FIELDS.map(([type, field]) => [field, names.get(type)]));
+}
+
+/** @throws MoldauError INVALID_ARGUMENT */
+function valuesOf(given: AlterQuotasRequest['values']): Record<string, number | null> {
+  const entries = Object.entries(given).map(([name, text]) => {
+    const value = typeof text === 'string' ? parseQuota(name, text) : text;
+    if (value === null || typeof value === 'number') return [name, value] as const;
+    throw new MoldauError('INVALID_ARGUMENT', `${JSON.stringify(text)} is not a value of ${name}: ${value.advice}`);
+  });
+  return Object.fromEntries(entries);
 }

@@ -54,15 +54,21 @@ export const AclFilter = z.strictObject({
 
 /** The query of `GET ~/access`. */
 export const AccessQuery = z.object({
-  principal: z.string(),
+  principal: z.string().optional().openapi({ description: 'Default: the caller, who needs no right to ask.' }),
   operation: Operation,
   resource_type: ResourceType,
-  resource_name: z.string(),
+  resource_name: z.string().optional().openapi({ description: 'Without it, the caller asks about any resource.' }),
   host: z.string().optional(),
 });
 
 export const AccessData = z
-  .object({ is_allowed: z.boolean(), reason: z.string(), acl: CreateAclRequest.nullable(), host: z.string() })
+  .object({
+    is_allowed: z.boolean(),
+    reason: z.string(),
+    message: z.string(),
+    acl: CreateAclRequest.nullable(),
+    host: z.string(),
+  })
   .openapi('AccessData');
 export type AccessData = z.infer<typeof AccessData>;
 
@@ -108,6 +114,12 @@ export type QuotaData = z.infer<typeof QuotaData>;
 
 /** `POST ~/quotas:alter`. A value of null removes the quota. */
 export const AlterQuotasRequest = z
-  .strictObject({ entity: QuotaEntity, values: z.record(z.string(), z.number().nullable()), ...validateOnly })
+  .strictObject({
+    entity: QuotaEntity,
+    values: z
+      .record(z.string(), z.union([z.number(), z.string()]).nullable())
+      .openapi({ description: 'A text may have a unit, such as `10MiB`.' }),
+    ...validateOnly,
+  })
   .openapi('AlterQuotasRequest');
 export type AlterQuotasRequest = z.infer<typeof AlterQuotasRequest>;

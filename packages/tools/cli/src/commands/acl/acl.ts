@@ -1,4 +1,5 @@
-import { aclSlip, counted, unreachable } from '@moldau/base';
+import { accessRule, aclsApplyingTo } from '@moldau/admin-plans';
+import { aclSlip, counted } from '@moldau/base';
 import type { AccessCheck, AccessDecision, Acl, AclFilter } from '@moldau/client';
 import { ALL_TEAMS, aclProblem, aclText, teamOf } from '@moldau/metadata';
 import { EXIT, usageError } from '../../cli-error.ts';
@@ -62,7 +63,7 @@ export async function createAcls(context: Context, options: AclOptions): Promise
   }
 }
 
-/** For one resource, lists all ACLs that apply to it. */
+/** For one resource or user, lists all ACLs that apply to it. */
 export async function listAcls(
   context: Context,
   resource: string | undefined,
@@ -72,10 +73,12 @@ export async function listAcls(
   const filter: AclFilter = {
     ...pattern,
     ...(pattern?.patternType === 'literal' && { patternType: 'match' }),
-    ...(user !== undefined && { principal: parsePrincipal(user) }),
     ...(team !== undefined && { principal: parseTeam(team) }),
   };
-  const items = await (await context.admin()).describeAcls(filter, context.call);
+  const admin = await context.admin();
+  const items = await (user === undefined
+    ? admin.describeAcls(filter, context.call)
+    : aclsApplyingTo(admin, parsePrincipal(user), filter, context.call));
   warnOfSlips(
     context,
     items.map((acl) => aclSlip(acl, { hasOtherTypes: true })),
@@ -112,7 +115,10 @@ const CHECKED: readonly Column<AccessRow>[] = [
   { header: 'OPERATION', value: (each) => each.operation },
   { header: 'RESOURCE', value: (each) => `${each.resourceType} ${each.resourceName}` },
   { header: 'HOST', value: (each) => each.host },
-  { header: 'RULE', value: ruleOf },
+  {
+    header: 'RULE',
+    value: ({ acl, ...decision }) => (acl === null ? accessRule({ ...decision, acl: undefined }) : aclText(acl)),
+  },
 ];
 
 export async function checkAcls(context: Context, options: AclOptions): Promise<number> {
@@ -132,23 +138,6 @@ export async function checkAcls(context: Context, options: AclOptions): Promise<
   }
   await context.show({ kind: 'AccessDecisionList', items, columns: CHECKED });
   return items.every(({ allowed }) => allowed) ? EXIT.done : EXIT.no;
-}
-
-function ruleOf({ allowed, reason, acl }: AccessRow): string {
-  switch (reason) {
-    case 'acl':
-      return acl === null ? 'an ACL' : aclText(acl);
-    case 'super-user':
-      return 'the principal is in super.users, by its name or by a team';
-    case 'no-authorizer':
-      return 'authorizer.class.name is not set';
-    case 'no-matching-acl':
-      return 'the resource has ACLs, but none allows this';
-    case 'no-acl-found':
-      return `the resource has no ACL, and allow.everyone.if.no.acl.found=${allowed}`;
-    default:
-      return unreachable(reason);
-  }
 }
 
 /** Adds the rights that `--send` and `--work` stand for. @throws CliError, MoldauError */
