@@ -115,8 +115,16 @@ describe('console', () => {
     const page = await open(context, `${site.url}/#/transactions`);
     await page.getByRole('row', { name: /checkout-1 Open.* 2 ledger/ }).waitFor();
     await expectUsable(page, 'transactions');
-    await confirm(await openDialog(page, 'Abort checkout-1'), 'Abort');
-    await shown(page, 'No open transactions');
+    // The request is made twice, and the answer to the second one comes when the row is gone.
+    await page.route('**/abort?*', async (route) => {
+      await route.fetch();
+      await shown(page, 'No open transactions');
+      await route.fulfill({ response: await route.fetch() });
+    });
+    const dialog = await openDialog(page, 'Abort checkout-1');
+    await press(dialog, 'Abort');
+    await dialog.getByText('nothing was aborted').waitFor();
+    await confirm(dialog, 'Cancel');
     await visit(page, '/topics/payments/partitions');
     await shown(page, 'at most 3');
   });
@@ -161,6 +169,10 @@ describe('console', () => {
     await page.route('**/api/registry/subjects', (route) => route.fulfill({ status: 502, json: { message: 'down' } }));
     await page.keyboard.press('Control+k');
     await page.getByText('Could not search all: subjects').waitFor();
+    for (const word of ['undelete', 'brokers', 'controller']) {
+      await page.getByRole('combobox', { name: 'Name' }).fill(word);
+      await page.getByRole('option', { name: new RegExp(`^${word}.* Page`, 'i') }).waitFor();
+    }
   });
 
   test('fields are columns with all their digits, and keys lead from record to record', async (context) => {

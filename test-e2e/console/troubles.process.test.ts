@@ -4,7 +4,7 @@ import path from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { sampled } from '../support/tier.ts';
 import { accessibilityFaults, browserOfFile, overflowOnPhone } from './browser.ts';
-import { PHONE } from './chromium.ts';
+import { DESKTOP, PHONE } from './chromium.ts';
 import { addSmallDisk } from './pictures/small-disk.ts';
 import {
   CURABLE,
@@ -44,6 +44,16 @@ test.for([...sampled([...new Set([FAILED_CONNECTOR, ...CURABLE])], 1), DEAD_BROK
     if (trouble === STUCK_CONSUMER) {
       await page.getByRole('heading', { name: 'Data stops in 1 place' }).waitFor();
       expect([await accessibilityFaults(page), await overflowOnPhone(page)]).toEqual([[], 0]);
+    }
+    if (trouble === DEAD_BROKER) {
+      await page.setViewportSize(DESKTOP);
+      const brokers = page.getByRole('region', { name: 'Brokers' });
+      await brokers.getByText('Broker down').waitFor();
+      expect(await brokers.evaluate((table) => table.scrollWidth - table.clientWidth)).toBe(0);
+      await page.getByRole('row', { name: /Leader Active/ }).waitFor();
+      await page.route('**/overview', (route) => route.fulfill({ status: 504, json: { message: 'late' } }));
+      await page.getByRole('region', { name: 'Controllers' }).getByText('Unknown').first().waitFor();
+      await page.setViewportSize(PHONE);
     }
     await goToCause(page, trouble);
     await page

@@ -183,16 +183,14 @@ function ofPartitions({ image, timeline, starts }: ProblemSources, subject: Sele
     const ofTopic = troubled.get(image.topics.get(topicId)?.name ?? '');
     for (const partition of partitions) ofTopic?.get(partition)?.starts.set(kind, sinceMs);
   }
-  for (const event of troubled.size === 0
-    ? []
-    : oldestFirst(timeline, ['leader-lost', 'isr-shrunk', 'replica-copy-needed'])) {
-    for (const { topic, partitions } of event.topics) {
-      const ofTopic = troubled.get(topic);
-      for (const partition of ofTopic === undefined ? [] : partitions) {
-        const found = ofTopic?.get(partition);
-        if (found !== undefined && explainsProblem(event, found)) found.cause = event;
-      }
-    }
+  const eventsOf = (kinds: readonly EventKind[]) => eventsOfPartitions(timeline, kinds, troubled);
+  for (const [event, found] of eventsOf(['leader-lost', 'isr-shrunk', 'replica-copy-needed']))
+    if (explainsProblem(event, found)) found.cause = event;
+  // What happened to a replica before a reassignment added or removed it does not explain why it is missing now.
+  for (const [{ nodeIds, lastTimeMs }, found] of eventsOf(['reassignment-ended'])) {
+    const { cause } = found;
+    const isOver = cause?.kind !== 'leader-lost' && cause?.nodeIds.some((id) => nodeIds.includes(id));
+    if (cause !== undefined && isOver && cause.lastTimeMs <= lastTimeMs) found.cause = undefined;
   }
   const alike = new Map<string, { problem: ClusterProblem; readonly topics: AffectedTopics }>();
   for (const { topic, state, kind, missing, starts: known, cause } of [...troubled.values()].flatMap((each) => [
@@ -223,6 +221,22 @@ function ofPartitions({ image, timeline, starts }: ProblemSources, subject: Sele
     found.topics.add(topic, state.partition);
   }
   return [...alike.values()].map(({ problem, topics }) => ({ ...problem, topics: topics.sorted() }));
+}
+
+/** Yields the events of these kinds, the oldest first, each with the troubled partitions that it names. */
+function* eventsOfPartitions(
+  timeline: Timeline,
+  kinds: readonly EventKind[],
+  troubled: ReadonlyMap<string, ReadonlyMap<PartitionId, TroubledPartition>>,
+): Iterable<readonly [ClusterEvent, TroubledPartition]> {
+  for (const event of troubled.size === 0 ? [] : oldestFirst(timeline, kinds))
+    for (const { topic, partitions } of event.topics) {
+      const ofTopic = troubled.get(topic);
+      for (const partition of ofTopic === undefined ? [] : partitions) {
+        const found = ofTopic?.get(partition);
+        if (found !== undefined) yield [event, found];
+      }
+    }
 }
 
 function waitForLastLeader(

@@ -75,9 +75,11 @@ export function queueFindings(view: SeriesView, image: ClusterImage): QueueFindi
 }
 
 export function workFacts(reports: readonly MergedReport[], image: ClusterImage, wallMs: number): WorkFacts[] {
-  return reports.flatMap(({ work, ...report }) =>
-    work === undefined ? [] : { ...report, work, wallMs, normalMs: normalWaitMs(image, work.groupId) },
-  );
+  return reports.flatMap(({ work, ...report }) => {
+    if (work === undefined) return [];
+    const missingTopics = [...work.reads, ...work.writes].filter((name) => topicByName(image, name) === undefined);
+    return { ...report, work, wallMs, normalMs: normalWaitMs(image, work.groupId), missingTopics };
+  });
 }
 
 export function workFindings(view: SeriesView, works: readonly WorkFacts[]): ClusterProblem[] {

@@ -16,6 +16,8 @@ export interface WorkFacts extends Pick<MergedReport, 'kind' | 'isSilent' | 'hea
   readonly work: WorkReport;
   readonly wallMs: number;
   readonly normalMs: number;
+  /** The topics that it reads or writes, and that do not exist. */
+  readonly missingTopics: readonly string[];
 }
 
 /** The recent history of one connector, streams application or mirror. */
@@ -35,10 +37,11 @@ export function pausesCommits({ work, isSilent }: MergedReport): boolean {
 }
 
 /**
- * Returns a problem if a connector, application or mirror has stopped: a task has failed or waits too long, or no
- * report arrives.
+ * Returns a problem if a connector, application or mirror has stopped: a task has failed or waits too long, a topic
+ * is missing, or no report arrives.
  */
-export function stoppedWorkProblems({ kind, work, isSilent, heardMs, wallMs, normalMs }: WorkFacts): ClusterProblem[] {
+export function stoppedWorkProblems(facts: WorkFacts): ClusterProblem[] {
+  const { kind, work, isSilent, heardMs, wallMs, normalMs, missingTopics } = facts;
   const { tasks, name } = work;
   const subject = { kind, name };
   const title = `${kind} ${shortened(name)}`;
@@ -65,6 +68,17 @@ export function stoppedWorkProblems({ kind, work, isSilent, heardMs, wallMs, nor
     const summary = `${title} has stopped reporting to the brokers`;
     return [problemOf('worker-silent', { subject, summary, cause, nextStep, sinceMs: heardMs, isSinceExact: true })];
   }
+  if (lacksTopic(facts))
+    return [
+      problemOf('task-waiting', {
+        subject,
+        isWarning: false,
+        summary: `${title} stands still, because a topic is missing`,
+        cause: `the topic ${missingTopics[0]} was deleted, or never created`,
+        nextStep: `undelete or create the topic, or stop the ${kind}`,
+        topics: missingTopics.slice(0, 1).map((topic) => ({ topic, partitions: [] })),
+      }),
+    ];
   const source = inState('waiting').find(({ id }) => kind === 'mirror' && id === MIRROR_SOURCE_TASK);
   if (source !== undefined && Number.isFinite(normalMs) && wallMs - source.sinceMs >= SOURCE_SILENT_MS)
     return [
@@ -77,6 +91,18 @@ export function stoppedWorkProblems({ kind, work, isSilent, heardMs, wallMs, nor
   const waiting = inState('waiting').filter(({ sinceMs }) => wallMs - sinceMs >= normalMs);
   const nextStep = 'check what it waits for; it continues by itself when that is available';
   return waiting.length === 0 ? [] : [problemOf('task-waiting', { ...about(waiting, 'is waiting'), nextStep })];
+}
+
+/**
+ * An application needs all its topics, and a sink one of them. Sources and mirrors create theirs. Work that has not read
+ * a record yet may have started shortly before its topics.
+ */
+function lacksTopic({ kind, work: { tasks, reads, recordsIn }, missingTopics, wallMs, normalMs }: WorkFacts): boolean {
+  const lacks =
+    kind === 'application'
+      ? missingTopics.length > 0
+      : kind === 'connector' && reads.length > 0 && reads.every((topic) => missingTopics.includes(topic));
+  return lacks && !isPaused(tasks) && (recordsIn > 0 || tasks.some(({ sinceMs }) => wallMs - sinceMs >= normalMs));
 }
 
 /**

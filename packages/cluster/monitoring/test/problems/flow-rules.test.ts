@@ -64,6 +64,20 @@ const task = (state: string, ageMs = 600_000): ReportedTask => ({
   sinceMs: NOW_MS - ageMs,
   reason: 'why',
 });
+test.each<[string, string, Partial<WorkReport>, boolean]>([
+  ['a sink of it', 'connector', { reads: ['gone'] }, true],
+  ['a sink with another topic', 'connector', { reads: ['gone', 'kept'] }, false],
+  ['a source, which creates it', 'connector', { writes: ['gone'] }, false],
+  ['an application with another topic', 'application', { reads: ['gone', 'kept'] }, true],
+  ['a paused sink', 'connector', { reads: ['gone'], tasks: [task('paused')] }, false],
+  ['a sink that has just started', 'connector', { reads: ['gone'], recordsIn: 0 }, false],
+])('work rules: a missing topic and %s', (_, kind, given, stands) => {
+  const work = WorkReport.create({ recordsIn: 1, tasks: [task('running', 0)], ...given });
+  const times = { heardMs: NOW_MS, wallMs: NOW_MS, normalMs: 120_000 };
+  const problems = stoppedWorkProblems({ kind, work, isSilent: false, missingTopics: ['gone'], ...times });
+  expect(problems).toMatchObject(stands ? [{ isWarning: false, topics: [{ topic: 'gone' }] }] : []);
+});
+
 const LAGGING = { lag: 5_000, lagSeconds: 600 };
 
 test.each<[string, Partial<WorkReport> & { isSilent?: true }, Partial<WorkSeries>, RegExp]>([
@@ -90,6 +104,7 @@ test.each<[string, Partial<WorkReport> & { isSilent?: true }, Partial<WorkSeries
     heardMs: NOW_MS,
     wallMs: NOW_MS,
     normalMs: 120_000,
+    missingTopics: [],
   };
   const past = { ...STEPS, deadLetters: [], lateRecords: [], lag: [], recordsOut: [], ...series };
   expect(told([...stoppedWorkProblems(facts), ...runningWorkProblems(facts, past)])).toMatch(expected);
@@ -103,7 +118,7 @@ test.each([
   const work = WorkReport.create({ deadLetterTopics });
   const facts = { kind: 'connector', work, isSilent: false, heardMs: NOW_MS, wallMs: NOW_MS, normalMs: 120_000 };
   const past = { ...STEPS, deadLetters: flat(1), lateRecords: [], lag: [], recordsOut: [] };
-  expect(runningWorkProblems(facts, past)[0]?.nextStep).toContain(`dead-letter list ${word}`);
+  expect(runningWorkProblems({ ...facts, missingTopics: [] }, past)[0]?.nextStep).toContain(`dead-letter list ${word}`);
 });
 
 test('work rules: a sink that collects excuses its group, and one with a mere note does not', () => {

@@ -28,10 +28,10 @@ export function BrokersTable({
           title: 'Broker',
           value: (broker) => broker.broker_id,
           cell: ({ broker_id }) => (
-            <>
+            <span class="badged">
               <a href={link`/brokers/${broker_id}`}>Broker {broker_id}</a>
               <ProblemBadge kind="broker" name={String(broker_id)} />
-            </>
+            </span>
           ),
         },
         brokers.some(({ unit }) => unit !== null) && {

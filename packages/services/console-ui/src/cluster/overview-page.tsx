@@ -35,7 +35,10 @@ export function OverviewPage() {
             <BrokersTable overview={overview} />
             {overview.quorum !== null && (
               <div class="columns">
-                <QuorumTable quorum={overview.quorum} />
+                <QuorumTable
+                  quorum={overview.quorum}
+                  isOld={(oldAtMs ?? knownAtMs(overview, 'quorum')) !== undefined}
+                />
                 <RecentEvents />
               </div>
             )}

@@ -1,10 +1,14 @@
 import type { Quorum } from '@moldau/gateway';
 import { Badge } from '../parts/badge.tsx';
+import { StateBadge } from '../parts/state-badge.tsx';
 import { Table } from '../parts/table.tsx';
-import { formatCount, formatWord } from '../text/format.ts';
+import { formatCount, formatWord, NONE } from '../text/format.ts';
 
 /** The voters of the metadata quorum, and how far each is behind the committed metadata. */
-export function QuorumTable({ quorum: { members, epoch, commit_offset } }: { readonly quorum: Quorum }) {
+export function QuorumTable({ quorum, isOld }: { readonly quorum: Quorum; readonly isOld: boolean }) {
+  const { epoch, commit_offset } = quorum;
+  // An earlier response does not tell who leads now, or who still runs.
+  const members = quorum.members.map((each) => (isOld ? { ...each, state: 'UNKNOWN' as const } : each));
   return (
     <Table
       title="Controllers"
@@ -21,13 +25,20 @@ export function QuorumTable({ quorum: { members, epoch, commit_offset } }: { rea
         {
           title: 'Role',
           value: (member) => member.role,
-          cell: ({ role }) => <Badge tone={role === 'LEADER' ? 'info' : 'plain'}>{formatWord(role)}</Badge>,
+          cell: ({ role, state }) =>
+            role === 'LEADER' && state !== 'ACTIVE' ? (
+              NONE
+            ) : (
+              <Badge tone={role === 'LEADER' ? 'info' : 'plain'}>{formatWord(role)}</Badge>
+            ),
         },
+        { title: 'State', value: (member) => member.state, cell: ({ state }) => <StateBadge state={state} /> },
         { title: 'Address', value: (member) => member.address },
         {
           title: 'Lag',
           kind: 'number',
-          value: ({ log_end_offset: end }) => (end === null ? null : Math.max(0, commit_offset - end)),
+          value: ({ log_end_offset: end, state }) =>
+            end === null || state !== 'ACTIVE' ? null : Math.max(0, commit_offset - end),
         },
       ]}
     />

@@ -3,7 +3,7 @@ import { Badge, type Tone } from './badge.tsx';
 
 const TONES = new Map<string, Tone>([
   ...['Active', 'Stable', 'Running', 'Done'].map((state) => [state, 'good'] as const),
-  ...['Fenced', 'Failed', 'Dead', 'Denied'].map((state) => [state, 'bad'] as const),
+  ...['Fenced', 'Failed', 'Dead', 'Silent', 'Denied'].map((state) => [state, 'bad'] as const),
   ...['Empty', 'Stopped', 'Unknown', 'Failed over'].map((state) => [state, 'plain'] as const),
 ]);
 

@@ -71,10 +71,9 @@ export function byCause(problems: readonly Problem[]): Problem[] {
   );
   return problems.flatMap((problem) => {
     if (!isOut(problem.kind)) return effects.includes(problem) ? [] : problem;
-    const own = effects.filter(({ node_ids }) => node_ids.some((id) => problem.node_ids.includes(id)));
-    const count = own.reduce((sum, each) => sum + each.partitions_count, 0);
-    const lack = `, so ${pluralize(count, 'partition lacks', 'partitions lack')} a copy`;
-    return count === 0 ? problem : { ...problem, message: problem.message + lack };
+    // The overview counts such partitions. These problems leave out those with a worse one, and would give another number.
+    const hasEffects = effects.some(({ node_ids }) => node_ids.some((id) => problem.node_ids.includes(id)));
+    return hasEffects ? { ...problem, message: `${problem.message}, so partitions lack a copy` } : problem;
   });
 }
 

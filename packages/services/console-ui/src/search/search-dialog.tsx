@@ -11,7 +11,7 @@ import { navigate } from '../state/navigation.ts';
 import { useSession } from '../state/session.ts';
 import { pluralize } from '../text/format.ts';
 import { type Entry, type Named, rank } from './rank.ts';
-import { sourcesOf } from './sources.ts';
+import { SECTIONS, sourcesOf } from './sources.ts';
 
 const SHOWN_MAX = 30;
 
@@ -23,8 +23,8 @@ export function SearchDialog({ pages, onClose }: { readonly pages: readonly Name
   // entry.
   const [chosenKey, choose] = useState<string>();
   const found = useMemo(() => {
-    const own = pages.map((page): Entry => ({ ...page, kind: 'Page' }));
-    return text.trim() === '' ? own : rank([...own, ...entries], text);
+    const asPage = (page: Named): Entry => ({ ...page, kind: 'Page' });
+    return text.trim() === '' ? pages.map(asPage) : rank([...[...pages, ...SECTIONS].map(asPage), ...entries], text);
   }, [pages, entries, text]);
   const shown = found.slice(0, SHOWN_MAX);
   const at = Math.max(

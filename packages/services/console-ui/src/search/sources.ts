@@ -16,6 +16,16 @@ export interface Source {
   names(response: unknown): Named[];
 }
 
+/** What pages have besides their titles, in the words that people look for. */
+export const SECTIONS: readonly Named[] = [
+  { name: 'Brokers', href: '#/' },
+  { name: 'Controllers', href: '#/' },
+  { name: 'Problems', href: '#/' },
+  { name: 'Cluster configs', href: '#/configs' },
+  { name: 'Undelete a deleted topic', href: '#/backups' },
+  { name: 'Restore points', href: '#/backups' },
+];
+
 export function sourcesOf({ has_registry, connect, protocol }: SessionInfo): Source[] {
   return [
     source<TopicName>('Topic', `${CLUSTER}/topic-names`, ({ topic_name: name, is_plumbing }) => ({

@@ -75,6 +75,9 @@ export const Quorum = z
       z.object({
         node_id: z.int(),
         role: z.enum(['LEADER', 'VOTER', 'OBSERVER']),
+        state: z
+          .enum(['ACTIVE', 'SILENT', 'UNKNOWN'])
+          .openapi({ description: 'Whether it answers the active controller.' }),
         address: z.string(),
         log_end_offset: Long.nullable(),
         last_contact_ms: z.number().nullable(),

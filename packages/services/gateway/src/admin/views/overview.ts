@@ -1,7 +1,7 @@
 import { sumOf, unpreferredPartitions } from '@moldau/admin-plans';
 import type { BrokerDescription, LogDirDescription, QuorumDescription, QuorumMember } from '@moldau/client';
 import type { AdminScope } from '../admin-route.ts';
-import type { BrokerSummary, Overview, Quorum } from '../shapes/cluster.ts';
+import type { BrokerSummary, Overview, Problem, Quorum } from '../shapes/cluster.ts';
 import { Gaps } from './gaps.ts';
 import { problemsOf } from './problems.ts';
 import { laggingReplicas, partitionCounts } from './topic-summaries.ts';
@@ -57,7 +57,7 @@ export async function overviewOf(scope: AdminScope): Promise<Overview> {
     time_ms: Date.now(),
     controller_id: controllerId < 0 ? null : controllerId,
     brokers: summaries,
-    quorum: quorum === undefined ? null : quorumOf(quorum),
+    quorum: quorum === undefined ? null : quorumOf(quorum, told?.data),
     topics_count: topics.length,
     partitions_count: partitions.length,
     ...partitionCounts(partitions),
@@ -98,10 +98,21 @@ function diskOf(
   };
 }
 
-function quorumOf({ leaderId, epoch, commitOffset, voters, observers }: QuorumDescription): Quorum {
+/** @param problems undefined if they are not known */
+function quorumOf(
+  { leaderId, epoch, commitOffset, voters, observers }: QuorumDescription,
+  problems: readonly Problem[] | undefined,
+): Quorum {
+  // The description of a quorum without an active controller is old.
+  const isCurrent = leaderId >= 0 && problems?.every(({ kind }) => kind !== 'no-active-controller') === true;
+  const stateOfMember = ({ nodeId, lastContactMs }: QuorumMember): Quorum['members'][number]['state'] => {
+    if (problems?.some(({ kind, node_ids }) => kind === 'voter-silent' && node_ids.includes(nodeId))) return 'SILENT';
+    return isCurrent && (nodeId === leaderId || lastContactMs >= 0) ? 'ACTIVE' : 'UNKNOWN';
+  };
   const member = (each: QuorumMember, role: 'VOTER' | 'OBSERVER'): Quorum['members'][number] => ({
     node_id: each.nodeId,
     role: each.nodeId === leaderId ? 'LEADER' : role,
+    state: stateOfMember(each),
     address: each.address,
     log_end_offset: each.logEndOffset < 0n ? null : Number(each.logEndOffset),
     last_contact_ms: each.lastContactMs < 0 ? null : each.lastContactMs,
