@@ -219,6 +219,64 @@ describe('console changes', () => {
     );
   });
 
+  test('a connector is checked for its file and topic, shows that it waits, and is not edited blindly', async (context) => {
+    const page = await open(context, `${site.url}/#/connectors`);
+    const [file, topic] = ['file (required)', 'topic (required)'];
+    const fields = { Name: 'in', Plugin: 'FileSource (source)', [file]: '../outside.txt', [topic]: 'bad topic!' };
+    const dialog = await openDialog(page, 'Create connector', fields);
+    await press(dialog, 'Validate');
+    await shown(page, 'has found 2 errors');
+    expect(await dialog.locator('[aria-invalid="true"]').count()).toBe(2);
+    await fill(dialog, { [file]: 'mistyped.txt', [topic]: 'lines' });
+    await press(dialog, 'Validate');
+    await shown(page, 'The settings are valid');
+    await fill(dialog, { [topic]: '' });
+    expect(await dialog.getByRole('alert').count()).toBe(0);
+    await fill(dialog, { [topic]: 'lines' });
+    await confirm(dialog, 'Save');
+    await page.getByRole('row', { name: /^0 Waiting.*mistyped.txt/ }).waitFor();
+
+    await press(await openDialog(page, 'Edit'), 'Edit as JSON');
+    const config = '"connector.class": "FileSource", "file": "a.txt", "topic": "lines"';
+    await fill(dialog, { 'Settings as JSON': `{"name": "other", ${config}}` });
+    await press(dialog, 'Save');
+    await shown(page, 'cannot be renamed');
+    const request = { method: 'PATCH', headers: { 'content-type': 'application/json' }, body: '{"batch.size":7}' };
+    await fetch(`${site.workerUrl}/connectors/in/config`, request);
+    await fill(dialog, { 'Settings as JSON': `{${config}, "note": 1.10}` });
+    await press(dialog, 'Save');
+    await shown(page, 'after you had read it');
+    await press(dialog, 'Cancel');
+    await shown(page, 'batch.size');
+    await press(await openDialog(page, 'Edit'), 'Edit as JSON');
+    await fill(dialog, { 'Settings as JSON': `{${config}, "note": 1.10}` });
+    await confirm(dialog, 'Save');
+    await shown(page, /^1\.10$/);
+    await confirm(await openDialog(page, 'Delete'), 'Delete');
+  });
+
+  test('a change of the registry is refused if its subject has changed since it was shown', async (context) => {
+    const schemaOf = (title: string): string => JSON.stringify({ type: 'string', title });
+    const register = (title: string) =>
+      site.registry.register('raced', { schemaType: 'JSON', schema: schemaOf(title) });
+    await register('first');
+    const page = await open(context, `${site.url}/#/schemas`);
+    const refused = async (button: string, reason: string): Promise<void> => {
+      await press(page.getByRole('dialog'), button);
+      await shown(page, reason);
+      await confirm(page.getByRole('dialog'), 'Cancel');
+    };
+    await openDialog(page, 'Register schema', { Subject: 'raced', Format: 'JSON Schema', Schema: schemaOf('mine') });
+    await refused('Register', 'has the version 1 now');
+    await visit(page, '/schemas/raced');
+    await openDialog(page, 'Delete subject');
+    await register('second');
+    await refused('Delete subject', 'has the versions 1, 2 now');
+    await openDialog(page, 'Change compatibility', { Compatibility: 'None' });
+    await site.registry.setConfig({ compatibilityLevel: 'FULL' }, { subject: 'raced' });
+    await refused('Save', 'The setting is FULL now');
+  });
+
   test('the preferred leaders are elected', async (context) => {
     const page = await open(context, `${site.url}/#/nothing`);
     await site.cluster.createTopic('led', { assignments: [{ partition: 0, brokerIds: [1, 2] }] });

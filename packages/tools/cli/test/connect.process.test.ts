@@ -155,12 +155,12 @@ test('connect: status names the cause of a failure, which is not in the first li
 });
 
 test('connect: status says what a running task waits for', async () => {
-  const noted = (note: string) =>
-    expect.poll(() => items('status late'), PATIENT).toMatchObject([{ state: 'RUNNING', note }]);
+  const noted = (code: number, note: string) =>
+    expect.poll(() => moldau('status late'), PATIENT).toMatchObject({ code, out: expect.stringContaining(note) });
   await items(`apply -f ${save('late.json', { ...SOURCE, name: 'late', file: 'late.txt' })}`);
-  await noted('waiting for the file "late.txt", which does not exist');
+  await noted(3, 'waiting for the file "late.txt", which does not exist');
   save('data/late.txt', '');
-  await noted('');
+  await noted(0, 'RUNNING');
   await items('delete late -y');
 });
 

@@ -1,6 +1,7 @@
 import { hasOwnLogin } from '@moldau/http';
 import type { RawConfig } from '../sdk/config.ts';
 import { restoredConfig, secretsIn } from '../worker/hidden-settings.ts';
+import { taskProblems } from '../worker/task-problems.ts';
 import { transactionProblems } from '../worker/topic-transactions.ts';
 import { findConnector, type Validation, validateChange } from '../worker/validation.ts';
 import type { WorkerParts } from '../worker/worker-parts.ts';
@@ -32,6 +33,7 @@ export async function validateRequest(
   const problems = {
     ...Object.fromEntries(refused.map((name) => [name, NO_KEY])),
     ...(validation.plan?.isExactlyOnce && (await transactionProblems({ client, plugins }, validation.resolved))),
+    ...(validation.plan && taskProblems({ ...settings, plugins }, validation)),
     ...validation.problems,
   };
   const plan = Object.keys(problems).length === 0 ? validation.plan : undefined;

@@ -38,8 +38,8 @@ export function connectorRoutes(parts: WorkerParts): Route[] {
   return [
     ['GET', '/connectors', (request) => list(parts, request)],
     ['POST', '/connectors', (request) => create(parts, request)],
-    ['GET', '/connectors/:name', read((record, { name }) => infoOf(parts, name, record))],
-    ['DELETE', '/connectors/:name', ({ name }) => remove(parts, name)],
+    ['GET', '/connectors/:name', read((record, { name, query }) => infoOf(parts, name, record, query))],
+    ['DELETE', '/connectors/:name', (request) => remove(parts, request)],
     ['GET', '/connectors/:name/config', read(({ config }) => hiddenConfig(plugins, config))],
     ['PUT', '/connectors/:name/config', (request) => put(parts, request)],
     ['PATCH', '/connectors/:name/config', (request) => patch(parts, request)],
@@ -100,13 +100,13 @@ async function list(parts: WorkerParts, { query }: RestRequest): Promise<Reply> 
   if (expand.length === 0) return { body: names };
   const expanded = async (name: string, record: ConnectorRecord): Promise<object> => ({
     ...(expand.includes('status') && { status: await statusOf(parts, name, record) }),
-    ...(expand.includes('info') && { info: infoOf(parts, name, record) }),
+    ...(expand.includes('info') && { info: infoOf(parts, name, record, query) }),
   });
   const entries = await Promise.all(names.map(async (name) => [name, await expanded(name, parts.configs.get(name))]));
   return { body: Object.fromEntries(entries) };
 }
 
-async function create(parts: WorkerParts, { body }: RestRequest): Promise<Reply> {
+async function create(parts: WorkerParts, { body, query }: RestRequest): Promise<Reply> {
   const fields = fieldsOf(body, 'The body');
   const given = fields.get('name') ?? '';
   if (typeof given !== 'string') throw new RestError(400, 'The name must be a string');
@@ -114,18 +114,18 @@ async function create(parts: WorkerParts, { body }: RestRequest): Promise<Reply>
   const wanted = fields.get('initial_state') ?? 'RUNNING';
   const state = STATES.find((each) => typeof wanted === 'string' && each === wanted.toUpperCase());
   if (state === undefined) throw new RestError(400, `The initial_state must be one of ${STATES.join(', ')}`);
-  return await configure(parts, name, state, (current) => {
+  return await configure(parts, { name, query }, state, (current) => {
     if (current.state !== 'DELETED') throw new RestError(409, `Connector ${name} already exists`);
     return configIn(fields.get('config'));
   });
 }
 
-function put(parts: WorkerParts, { name, body }: RestRequest): Promise<Reply> {
-  return configure(parts, name, 'RUNNING', () => configIn(body));
+function put(parts: WorkerParts, request: RestRequest): Promise<Reply> {
+  return configure(parts, request, 'RUNNING', () => configIn(request.body));
 }
 
-function patch(parts: WorkerParts, { name, body }: RestRequest): Promise<Reply> {
-  return configure(parts, name, 'RUNNING', (current) => {
+function patch(parts: WorkerParts, { name, query, body }: RestRequest): Promise<Reply> {
+  return configure(parts, { name, query }, 'RUNNING', (current) => {
     const merged = new Map([
       ...Object.entries(hiddenConfig(parts.plugins, requireConnector(name, current).config)),
       ...fieldsOf(body, 'The configuration'),
@@ -137,16 +137,20 @@ function patch(parts: WorkerParts, { name, body }: RestRequest): Promise<Reply> 
 /** Creates or changes a connector. `firstState` applies only to a new one. */
 async function configure(
   parts: WorkerParts,
-  name: string,
+  { name, query }: Pick<RestRequest, 'name' | 'query'>,
   firstState: TargetState,
   configFrom: (current: ConnectorRecord) => RawConfig,
 ): Promise<Reply> {
   const { configs } = parts;
   const { before, after } = await configs.update(name, async (current) => {
+    if (current.state === 'DELETED') checkVersion({ name, query }, current);
     const config = { name, ...configFrom(current) };
     if (config.name !== name || name !== name.trim())
       throw new RestError(400, 'The name in the configuration must be that of the connector, without outer blanks');
     const { plan, problems } = await validateRequest(parts, { stored: current.config, given: config });
+    // A repeated request finds its own change, which is no conflict.
+    if (plan !== undefined && isDeepStrictEqual({ ...current, ...plan }, current)) return current;
+    checkVersion({ name, query }, current);
     if (plan === undefined) {
       const lines = Object.entries(problems).map(([setting, problem]) => `${setting}: ${problem}`);
       const title = `Connector configuration is invalid and contains the following ${lines.length} error(s):`;
@@ -155,8 +159,7 @@ async function configure(
     const total = configs.names().reduce((sum, each) => sum + configs.get(each).taskCount, 0);
     if (total - current.taskCount + plan.taskCount > GROUP_TASKS_MAX)
       throw new RestError(400, `A group of workers has at most ${GROUP_TASKS_MAX} tasks: start another group`);
-    if (current.state === 'DELETED') return withNewTasks(current, { ...plan, state: firstState });
-    return isDeepStrictEqual({ ...current, ...plan }, current) ? current : withNewTasks(current, plan);
+    return withNewTasks(current, current.state === 'DELETED' ? { ...plan, state: firstState } : plan);
   });
   const body = infoOf(parts, name, after);
   return before.state === 'DELETED'
@@ -164,10 +167,23 @@ async function configure(
     : { body };
 }
 
-async function remove({ configs, statuses }: WorkerParts, name: string): Promise<Reply> {
-  await configs.update(name, (current) =>
-    withNewTasks(requireConnector(name, current), { state: 'DELETED', config: {}, taskCount: 0 }),
+/** Refuses a request whose `expected_version` is not that of the connector. @throws RestError */
+function checkVersion({ name, query }: Pick<RestRequest, 'name' | 'query'>, { state, epoch }: ConnectorRecord): void {
+  const expected = query.get('expected_version');
+  if (expected === null || (expected === String(epoch) && state !== 'DELETED')) return;
+  const change = state === 'DELETED' ? 'deleted' : 'changed or stopped';
+  throw new RestError(
+    409,
+    `Connector ${name} was ${change} after you had read it, so nothing was done. Read it again.`,
   );
+}
+
+async function remove({ configs, statuses }: WorkerParts, request: RestRequest): Promise<Reply> {
+  const { name } = request;
+  await configs.update(name, (current) => {
+    checkVersion(request, requireConnector(name, current));
+    return withNewTasks(current, { state: 'DELETED', config: {}, taskCount: 0 });
+  });
   await statuses.resetTopics(name);
   return { status: 204 };
 }
@@ -194,9 +210,11 @@ function taskIn({ name, task }: RestRequest, record: ConnectorRecord): number {
   return found;
 }
 
-function infoOf({ plugins }: WorkerParts, name: string, record: ConnectorRecord) {
+/** The version comes only with `expand=version`, because clients of Kafka's API may reject an unknown field. */
+function infoOf({ plugins }: WorkerParts, name: string, record: ConnectorRecord, query?: URLSearchParams) {
+  const version = query?.getAll('expand').includes('version') ? record.epoch : undefined;
   const tasks = taskNumbers(record).map((task) => ({ connector: name, task }));
-  return { name, config: hiddenConfig(plugins, record.config), tasks, type: record.type };
+  return { name, config: hiddenConfig(plugins, record.config), tasks, type: record.type, version };
 }
 
 async function statusOf(parts: WorkerParts, name: string, record: ConnectorRecord) {

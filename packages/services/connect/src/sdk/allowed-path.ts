@@ -1,6 +1,9 @@
 import { existsSync, lstatSync, realpathSync } from 'node:fs';
 import { basename, dirname, join, parse, resolve, sep } from 'node:path';
 
+/** A file is outside the directories that a worker allows. */
+export class PathError extends Error {}
+
 /**
  * Returns the real path of a file that a configuration names, or throws if it is outside the worker's `directories`.
  * Whoever reaches the REST API writes configurations, and must not get at the other files of the machine.
@@ -15,7 +18,7 @@ export function allowedPath(directories: readonly string[], path: string): strin
   );
   const real = isOnKnownDrive ? realPath(absolute) : undefined;
   if (real !== undefined && roots.some((root) => root !== undefined && real.startsWith(join(root, sep)))) return real;
-  throw new Error(
+  throw new PathError(
     `The file ${JSON.stringify(path)} is outside the directories that this worker allows (${directories.join(', ') || 'none'}). ` +
       'Choose another file, or start the worker with --allow-dir.',
   );

@@ -18,6 +18,8 @@ export interface Definition<S extends ConfigSchema> extends Configurable<S> {
   readonly exactNumbers?: boolean;
   /** Returns its own defaults for settings of the worker, such as `value.converter`. The configuration overrides them. */
   defaults?(config: ConfigOf<S>): RawConfig;
+  /** Returns the files that a connector opens, by their settings. The worker refuses those that `allowedPath` would. */
+  files?(config: ConfigOf<S>): Readonly<Record<string, string>>;
 }
 
 /** What the worker gives each task of a connector. `C` is the type of the configuration. */

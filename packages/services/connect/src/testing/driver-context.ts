@@ -17,7 +17,7 @@ export interface DriverOptions {
   readonly allowsCloudCredentials?: boolean;
   /** Default: none. */
   readonly logger?: Logger;
-  /** Gets each note that the task sets for its status. */
+  /** Gets each note and each obstacle that the task sets for its status. */
   readonly onNote?: (note: string | undefined) => void;
 }
 
@@ -41,7 +41,10 @@ export function driverContext<S extends ConfigSchema>(
       notices.setNote(note);
       options.onNote?.(note);
     },
-    setObstacle: notices.setObstacle.bind(notices),
+    setObstacle: (text: string | undefined) => {
+      notices.setObstacle(text);
+      options.onNote?.(text);
+    },
     warn: notices.warn.bind(notices),
     setGauge: notices.setGauge.bind(notices),
   };

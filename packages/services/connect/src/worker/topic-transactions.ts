@@ -24,8 +24,8 @@ export async function transactionProblems(
   };
 }
 
-/** Returns none if a transform may send the records elsewhere. */
-function knownTopics(plugins: readonly Plugin[], resolved: RawConfig): readonly string[] {
+/** Returns the topics that a source names; none if a transform may send the records elsewhere. */
+export function knownTopics(plugins: readonly Plugin[], resolved: RawConfig): readonly string[] {
   const connector = findConnector(plugins, resolved);
   const mayRoute = (plugin: Plugin): boolean =>
     !BUILT_IN_PLUGINS.includes(plugin) || ROUTERS.some((each) => each === plugin);

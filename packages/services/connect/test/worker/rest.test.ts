@@ -98,6 +98,19 @@ describe('REST API', () => {
       expect(await rig.call(method, route, body), `${method} ${route}`).toEqual({ status: code, body: response });
   });
 
+  test('a change that names an old version is refused, unless it is a repetition', async () => {
+    const at = '/connectors/versioned';
+    await rig.call('POST', '/connectors', { name: 'versioned', config: source, initial_state: 'STOPPED' });
+    const query = `?expected_version=${(await rig.get(`${at}?expand=version`)).version}`;
+    const statusOfPut = async (count: string) =>
+      (await rig.call('PUT', `${at}/config${query}`, { ...source, count })).status;
+    expect([await statusOfPut('1'), await statusOfPut('1'), await statusOfPut('2')]).toEqual([200, 200, 409]);
+    expect((await rig.call('DELETE', at + query)).status).toBe(409);
+    expect(await rig.get(`${at}/config`)).toMatchObject({ count: '1' });
+    await rig.call('DELETE', at);
+    expect(await statusOfPut('1')).toBe(409);
+  });
+
   test.for([
     ['POST', '/connectors', [], 400],
     ['POST', '/connectors', { name: 'x' }, 400],

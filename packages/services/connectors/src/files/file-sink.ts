@@ -37,6 +37,7 @@ export const fileSink: SinkConnector = defineSink({
   description:
     'Appends the value of each record to a file as a line of UTF-8, at least once. A tombstone is `null`. It starts a new file when the old one is moved or deleted.',
   config: CONFIG,
+  files: ({ file }) => ({ file }),
   async open(context) {
     const task = new FileTask(context);
     await task.put([]);

@@ -75,6 +75,7 @@ export const fileSource: SourceConnector = defineSource({
   config: CONFIG,
   isExactlyOnce: () => true,
   topics: ({ topic }) => [topic],
+  files: ({ file }) => ({ file }),
   checkOffset({ partition, offset }) {
     if (typeof partition['filename'] !== 'string')
       return 'The partition needs "filename", with the value of the setting `file`.';
@@ -84,16 +85,15 @@ export const fileSource: SourceConnector = defineSource({
       : 'The offset needs "position", a number of bytes.';
   },
   async *poll(context) {
-    const { config, logger } = context;
+    const { config } = context;
     let offset: FileOffset = { ...START, ...context.offset({ filename: config.file }) };
-    for (let isMissing = false; !context.signal.aborted; ) {
+    while (!context.signal.aborted) {
       const path = allowedPath(context.directories, config.file);
       const continued = await findContinuation(path, offset);
       const handle = continued ?? (await openAt(path, START));
-      if (handle === undefined && !isMissing) logger.warn('the file does not exist yet', { file: config.file });
-      isMissing = handle === undefined;
-      context.setNote(
-        isMissing ? `waiting for the file ${JSON.stringify(config.file)}, which does not exist` : undefined,
+      context.setNote(undefined);
+      context.setObstacle(
+        handle === undefined ? `waiting for the file ${JSON.stringify(config.file)}, which does not exist` : undefined,
       );
       if (handle === undefined) await pause(context);
       else if (continued === undefined && offset.position > 0) {

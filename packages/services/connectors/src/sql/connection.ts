@@ -100,6 +100,12 @@ const IN_URL = [
   ['db.timezone', 'timeZone'],
 ] as const;
 
+/** Returns the file of an SQLite database, by its setting. */
+export function databaseFiles(config: ConnectionConfig): Readonly<Record<string, string>> {
+  const url = parseUrl(config['connection.url']);
+  return url.product === 'sqlite' ? { 'connection.url': url.file } : {};
+}
+
 /** Opens the database at the first host that serves. A file of SQLite must lie in the allowed directories. */
 export async function openDatabase(
   { config, directories }: { readonly config: ConnectionConfig; readonly directories: readonly string[] },

@@ -1,5 +1,5 @@
 /** The part of Kafka Connect's REST API that the pages use. */
-import { get } from '../api/request.ts';
+import { get, send } from '../api/request.ts';
 import { useLoad } from '../api/use-load.ts';
 import { encoded, link, queryOf } from '../state/address.ts';
 import { useSession } from '../state/session.ts';
@@ -11,6 +11,8 @@ interface State {
   readonly worker_id: string | null;
   readonly trace?: string;
   readonly note?: string;
+  /** Whether a running task cannot do its work, for the reason in its note. */
+  readonly blocked?: boolean;
   readonly warnings?: readonly string[];
 }
 
@@ -19,6 +21,14 @@ export interface ConnectorStatus {
   readonly type: string;
   readonly connector: State;
   readonly tasks: readonly (State & { readonly id: number })[];
+}
+
+/** The response of `GET /connectors/NAME?expand=version`. */
+export interface ConnectorInfo {
+  readonly name: string;
+  readonly config: Config;
+  /** Workers of Kafka and of 0.3.0 have none. */
+  readonly version?: number;
 }
 
 /** The response of `GET /connectors?expand=status&expand=info`. */
@@ -79,6 +89,23 @@ export function useWorkersOf(connector: string, query: URLSearchParams): string 
 
 export function workersPath(workers: string): string {
   return encoded`/connect/${workers}`;
+}
+
+/**
+ * Gives a connector these settings, or deletes it, unless it has changed since it was shown. Without versions, its
+ * settings are compared just before.
+ */
+export async function replaceConnector(
+  workers: string,
+  shown: ConnectorInfo,
+  config: Config | 'delete',
+): Promise<void> {
+  const path = workersPath(workers) + encoded`/connectors/${shown.name}`;
+  const textOf = (settings: Config): string => JSON.stringify(Object.entries(settings).sort());
+  if (shown.version === undefined && textOf(await get<Config>(`${path}/config`)) !== textOf(shown.config))
+    throw new Error(`Connector ${shown.name} was changed after you had read it, so nothing was done. Read it again.`);
+  const query = queryOf({ expected_version: shown.version });
+  await (config === 'delete' ? send('DELETE', path + query) : send('PUT', `${path}/config${query}`, config));
 }
 
 export function connectorLink({ workers, name }: { readonly workers: string; readonly name: string }): string {

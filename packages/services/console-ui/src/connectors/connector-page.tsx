@@ -16,8 +16,15 @@ import { encoded, queryOf } from '../state/address.ts';
 import { navigate } from '../state/navigation.ts';
 import type { PageProps } from '../state/page-props.ts';
 import { visible } from '../text/visible.ts';
-import { type Config, type ConnectorStatus, useWorkers, useWorkersOf, workersPath } from './connect-api.ts';
-import { ConnectorState } from './connector-state.tsx';
+import {
+  type ConnectorInfo,
+  type ConnectorStatus,
+  replaceConnector,
+  useWorkers,
+  useWorkersOf,
+  workersPath,
+} from './connect-api.ts';
+import { ConnectorState, taskStateOf } from './connector-state.tsx';
 import { EditConnector } from './edit-connector.tsx';
 import { NoConnect } from './no-connect.tsx';
 import { Warnings, warningsOf } from './warnings.tsx';
@@ -30,13 +37,18 @@ interface StatusProps {
   readonly status: ConnectorStatus;
 }
 
+interface InfoProps {
+  readonly workers: string;
+  readonly info: ConnectorInfo;
+}
+
 /** One connector: its tasks with their errors, and its settings. */
 export function ConnectorPage({ name, query }: PageProps) {
   const workers = useWorkersOf(name, query);
   const hasWorkers = useWorkers(query) !== undefined;
   const path = workers && workersPath(workers) + encoded`/connectors/${name}`;
   const load = useGet<ConnectorStatus>(path && `${path}/status`, STATUS_POLL_MS);
-  const config = useGet<Config>(path && `${path}/config`);
+  const info = useGet<ConnectorInfo>(path && `${path}?expand=version`);
   const list = `#/connectors${queryOf({ workers })}`;
   return (
     <Page
@@ -44,11 +56,13 @@ export function ConnectorPage({ name, query }: PageProps) {
       parent={{ label: 'Connectors', href: list }}
       badges={load.data && <ConnectorState status={load.data} />}
       actions={
+        workers &&
         path &&
         load.data && (
           <>
             <FlowLink kind="connector" name={name} />
-            <Actions path={path} status={load.data} list={list} />
+            <Actions path={path} status={load.data} />
+            {info.data && <Delete workers={workers} info={info.data} list={list} />}
           </>
         )
       }
@@ -62,9 +76,7 @@ export function ConnectorPage({ name, query }: PageProps) {
               <Traces status={status} />
               <Tasks path={path} status={status} />
               <SeriesCharts scope="connector" name={name} />
-              <Loaded load={config}>
-                {(settings) => <Settings workers={workers} name={name} config={settings} />}
-              </Loaded>
+              <Loaded load={info}>{(shown) => <Settings workers={workers} info={shown} />}</Loaded>
             </>
           )}
         </Loaded>
@@ -77,14 +89,9 @@ export function ConnectorPage({ name, query }: PageProps) {
   );
 }
 
-function Actions({ path, status: { name, connector }, list }: StatusProps & { readonly list: string }) {
+function Actions({ path, status: { name, connector } }: StatusProps) {
   const change = (method: 'PUT' | 'POST', verb: string, done: string) => () =>
     send(method, `${path}/${verb}`).then(() => `${done} ${name}.`);
-  const remove = async (): Promise<string> => {
-    await send('DELETE', path);
-    navigate(list);
-    return `Deleted the connector ${name}.`;
-  };
   return (
     <>
       {connector.state === 'PAUSED' || connector.state === 'STOPPED' ? (
@@ -113,11 +120,21 @@ function Actions({ path, status: { name, connector }, list }: StatusProps & { re
       >
         All tasks stop, and start again at their committed offsets.
       </ConfirmButton>
-      <ConfirmButton danger text="Delete" question={`Delete the connector ${name}?`} onConfirm={remove}>
-        Its tasks stop, and its settings are deleted. Its offsets stay, so a new connector of the same name continues
-        there.
-      </ConfirmButton>
     </>
+  );
+}
+
+function Delete({ workers, info, list }: InfoProps & { readonly list: string }) {
+  const remove = async (): Promise<string> => {
+    await replaceConnector(workers, info, 'delete');
+    navigate(list);
+    return `Deleted the connector ${info.name}.`;
+  };
+  return (
+    <ConfirmButton danger text="Delete" question={`Delete the connector ${info.name}?`} onConfirm={remove}>
+      Its tasks stop, and its settings are deleted. Its offsets stay, so a new connector of the same name continues
+      there.
+    </ConfirmButton>
   );
 }
 
@@ -161,7 +178,7 @@ function Tasks({ path, status }: StatusProps) {
       empty={<Empty title="No tasks">The connector is stopped, or has not started yet.</Empty>}
       columns={[
         { title: 'Task', value: (task) => task.id },
-        { title: 'State', value: (task) => task.state, cell: ({ state }) => <StateBadge state={state} /> },
+        { title: 'State', value: taskStateOf, cell: (task) => <StateBadge state={taskStateOf(task)} /> },
         { title: 'Worker', value: (task) => task.worker_id },
         status.tasks.some(({ note }) => note) && {
           title: 'Note',
@@ -188,25 +205,15 @@ function Tasks({ path, status }: StatusProps) {
   );
 }
 
-function Settings({
-  workers,
-  name,
-  config,
-}: {
-  readonly workers: string;
-  readonly name: string;
-  readonly config: Config;
-}) {
+function Settings({ workers, info }: InfoProps) {
   return (
     <Table
       title="Settings"
-      rows={Object.entries(config)}
+      rows={Object.entries(info.config)}
       rowKey={([setting]) => setting}
       sortBy="Name"
       tools={
-        <ChangeButton
-          dialog={(close) => <EditConnector workers={workers} existing={{ name, config }} onClose={close} />}
-        >
+        <ChangeButton dialog={(close) => <EditConnector workers={workers} existing={info} onClose={close} />}>
           Edit
         </ChangeButton>
       }

@@ -4,13 +4,19 @@ import { pluralize } from '../text/format.ts';
 import type { ConnectorStatus } from './connect-api.ts';
 import { warningsOf } from './warnings.tsx';
 
+/** Returns the state of a task. Connect reports one that cannot do its work as running. */
+export function taskStateOf({ state, blocked }: ConnectorStatus['tasks'][number]): string {
+  return blocked ? 'WAITING' : state;
+}
+
 /**
- * Returns the state of a connector in words. Connect reports it as running even while its tasks fail, so failed tasks
+ * Returns the state of a connector in words. Connect reports it as running even while its tasks fail or wait, so those
  * take precedence.
  */
 export function stateOf(status: ConnectorStatus | undefined): string {
-  const failed = status?.tasks.filter(({ state }) => state === 'FAILED').length ?? 0;
-  return failed > 0 ? `${pluralize(failed, 'task')} failed` : (status?.connector.state ?? 'UNKNOWN');
+  const count = (state: string): number => status?.tasks.filter((task) => taskStateOf(task) === state).length ?? 0;
+  if (count('FAILED') > 0) return `${pluralize(count('FAILED'), 'task')} failed`;
+  return count('WAITING') > 0 ? 'WAITING' : (status?.connector.state ?? 'UNKNOWN');
 }
 
 /** A badge with the state of a connector, and another if it has warnings. */

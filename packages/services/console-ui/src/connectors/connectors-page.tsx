@@ -11,7 +11,7 @@ import type { PageProps } from '../state/page-props.ts';
 import { useSession } from '../state/session.ts';
 import { formatWord, NONE } from '../text/format.ts';
 import { type Connectors, connectorLink, useWorkers, workersPath } from './connect-api.ts';
-import { ConnectorState, stateOf } from './connector-state.tsx';
+import { ConnectorState, stateOf, taskStateOf } from './connector-state.tsx';
 import { EditConnector } from './edit-connector.tsx';
 import { NoConnect } from './no-connect.tsx';
 
@@ -51,7 +51,7 @@ function ConnectorsTable({ workers, connectors }: { readonly workers: string; re
     name,
     status,
     plugin: info?.config['connector.class'] ?? NONE,
-    running: status?.tasks.filter(({ state }) => state === 'RUNNING').length,
+    running: status?.tasks.filter((task) => taskStateOf(task) === 'RUNNING').length,
   }));
   return (
     <Table

@@ -1,18 +1,26 @@
 import { useState } from 'preact/hooks';
 import { send } from '../api/request.ts';
-import { useAction } from '../api/use-action.ts';
 import { useGet, useLoad } from '../api/use-load.ts';
-import { Button } from '../parts/button.tsx';
 import { FormDialog } from '../parts/dialog.tsx';
 import { Documentation } from '../parts/documentation.tsx';
 import { SelectField, TextArea, TextField } from '../parts/fields.tsx';
+import { FormButton, useVerdict } from '../parts/form.tsx';
 import { ErrorNote, Note } from '../parts/states.tsx';
 import { encoded } from '../state/address.ts';
 import { navigate } from '../state/navigation.ts';
 import { pluralize } from '../text/format.ts';
 import { visible } from '../text/visible.ts';
-import { parseConfig } from './config-text.ts';
-import { type Config, connectorLink, type Plugin, type Setting, type Validation, workersPath } from './connect-api.ts';
+import { JSON_LABEL, parseConfig } from './config-text.ts';
+import {
+  type Config,
+  type ConnectorInfo,
+  connectorLink,
+  type Plugin,
+  replaceConnector,
+  type Setting,
+  type Validation,
+  workersPath,
+} from './connect-api.ts';
 import { Warnings } from './warnings.tsx';
 
 const CLASS = 'connector.class';
@@ -20,7 +28,7 @@ const CLASS = 'connector.class';
 interface EditConnectorProps {
   readonly workers: string;
   /** The connector to edit; undefined for a new connector. */
-  readonly existing?: { readonly name: string; readonly config: Config };
+  readonly existing?: ConnectorInfo;
   readonly onClose: () => void;
 }
 
@@ -30,24 +38,35 @@ export function EditConnector({ workers, existing, onClose }: EditConnectorProps
   const [config, setConfig] = useState(existing?.config ?? {});
   /** The text of the JSON editor; undefined while the form is shown. */
   const [json, setJson] = useState<string>();
-  const [verdict, setVerdict] = useState<Validation>();
-  const action = useAction();
-  const current = (): Config => ({
-    ...(json === undefined ? config : parseConfig(json)),
-    ...(existing && { name: existing.name }),
-  });
+  const [verdict, setVerdict] = useVerdict<Validation>(json ?? config);
+  /** The settings that a validation has described. Those of converters and transforms depend on other values. */
+  const [described, setDescribed] = useState<Validation & { readonly plugin: string | undefined }>();
+  const current = (): Config => {
+    const settings = json === undefined ? config : parseConfig(json);
+    if (existing === undefined) return settings;
+    if ((settings['name'] ?? existing.name) !== existing.name)
+      throw new Error(
+        `${JSON_LABEL}: a connector cannot be renamed. Create one with the new name, and delete this one.`,
+      );
+    return { ...settings, name: existing.name };
+  };
   const check = async (): Promise<Validation> => {
     setVerdict(undefined);
-    const validation = await validate(base, current());
-    setVerdict(validation);
+    const settings = current();
+    const validation = await validate(base, settings);
+    setDescribed({ ...validation, plugin: settings[CLASS] });
     return validation;
   };
   const save = async (): Promise<string> => {
+    const validation = await check();
+    if (validation.error_count > 0) {
+      setVerdict(validation);
+      throw new Error('Nothing was saved. Correct the settings that have an error.');
+    }
     const settings = current();
     const { name = '' } = settings;
-    if ((await check()).error_count > 0) throw new Error('Nothing was saved. Correct the settings that have an error.');
     if (existing === undefined) await send('POST', `${base}/connectors`, { name, config: settings });
-    else await send('PUT', base + encoded`/connectors/${name}/config`, settings);
+    else await replaceConnector(workers, existing, settings);
     if (existing === undefined) navigate(connectorLink({ workers, name }));
     return `Saved the connector ${name}.`;
   };
@@ -64,12 +83,8 @@ export function EditConnector({ workers, existing, onClose }: EditConnectorProps
       onClose={onClose}
       buttons={
         <>
-          <Button disabled={action.busy} onClick={() => action.run(switchView)}>
-            {json === undefined ? 'Edit as JSON' : 'Edit as form'}
-          </Button>
-          <Button disabled={action.busy} onClick={() => action.run(check)}>
-            Validate
-          </Button>
+          <FormButton work={switchView}>{json === undefined ? 'Edit as JSON' : 'Edit as form'}</FormButton>
+          <FormButton work={() => check().then(setVerdict)}>Validate</FormButton>
         </>
       }
     >
@@ -82,12 +97,12 @@ export function EditConnector({ workers, existing, onClose }: EditConnectorProps
           isNew={existing === undefined}
           config={config}
           verdict={verdict}
+          further={described?.plugin === config[CLASS] ? described?.configs : undefined}
           onChange={setConfig}
         />
       ) : (
-        <TextArea label="Settings as JSON" rows={16} value={json} onChange={setJson} />
+        <TextArea label={JSON_LABEL} rows={16} value={json} onChange={setJson} />
       )}
-      <ErrorNote error={action.error} />
       {verdict && <Verdict verdict={verdict} />}
       <Warnings warnings={verdict?.warnings ?? []} />
     </FormDialog>
@@ -119,10 +134,12 @@ interface SettingsFormProps {
   readonly isNew: boolean;
   readonly config: Config;
   readonly verdict: Validation | undefined;
+  /** Settings besides those that the plugin always has. */
+  readonly further: readonly Setting[] | undefined;
   readonly onChange: (config: Config) => void;
 }
 
-function SettingsForm({ base, isNew, config, verdict, onChange }: SettingsFormProps) {
+function SettingsForm({ base, isNew, config, verdict, further = [], onChange }: SettingsFormProps) {
   const plugin = config[CLASS] ?? '';
   const plugins = useGet<readonly Plugin[]>(isNew ? `${base}/connector-plugins` : undefined, 0);
   // Validate an empty configuration to get the form's fields, because only a validation also lists the settings that
@@ -134,7 +151,7 @@ function SettingsForm({ base, isNew, config, verdict, onChange }: SettingsFormPr
     onChange(value === '' ? others : { ...config, [name]: value });
   };
   const described = new Map(
-    [...(blank.data?.configs ?? []), ...(verdict?.configs ?? [])].map((setting) => [setting.value.name, setting]),
+    [...(blank.data?.configs ?? []), ...further].map((setting) => [setting.value.name, setting]),
   );
   const names = [...new Set([...described.keys(), ...given])].filter((name) => name !== CLASS && name !== 'name');
   const isRequired = (name: string): boolean => described.get(name)?.definition?.required === true;
@@ -150,7 +167,7 @@ function SettingsForm({ base, isNew, config, verdict, onChange }: SettingsFormPr
             key={name}
             name={name}
             setting={described.get(name)}
-            judged={verdict !== undefined}
+            error={verdict?.configs.find(({ value }) => value.name === name)?.value.errors[0]}
             value={config[name] ?? ''}
             onChange={(value) => set(name, value)}
           />
@@ -187,13 +204,12 @@ function SettingsForm({ base, isNew, config, verdict, onChange }: SettingsFormPr
 interface SettingFieldProps {
   readonly name: string;
   readonly setting: Setting | undefined;
-  /** Whether the values that the user has entered were validated. Only then do the errors of `setting` apply. */
-  readonly judged: boolean;
+  readonly error: string | undefined;
   readonly value: string;
   readonly onChange: (value: string) => void;
 }
 
-function SettingField({ name, setting, judged, value, onChange }: SettingFieldProps) {
+function SettingField({ name, setting, error, value, onChange }: SettingFieldProps) {
   const definition = setting?.definition;
   return (
     <TextField
@@ -202,7 +218,7 @@ function SettingField({ name, setting, judged, value, onChange }: SettingFieldPr
       placeholder={definition?.default_value ?? undefined}
       suggestions={setting?.value.recommended_values.length ? setting.value.recommended_values : undefined}
       hint={definition?.documentation ? <Documentation text={definition.documentation} /> : undefined}
-      error={judged ? setting?.value.errors[0] : undefined}
+      error={error}
       value={value}
       onChange={onChange}
     />

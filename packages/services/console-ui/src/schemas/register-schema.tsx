@@ -1,16 +1,15 @@
 import type { SchemaDefinition, SchemaReference, SchemaType, SchemaVersion } from '@moldau/console';
 import { useState } from 'preact/hooks';
 import { send } from '../api/request.ts';
-import { useAction } from '../api/use-action.ts';
-import { Button } from '../parts/button.tsx';
 import { FormDialog } from '../parts/dialog.tsx';
 import { SelectField, TextArea, TextField } from '../parts/fields.tsx';
-import { ErrorNote, Note } from '../parts/states.tsx';
+import { FormButton, useVerdict } from '../parts/form.tsx';
+import { Note } from '../parts/states.tsx';
 import { encoded, link } from '../state/address.ts';
 import { navigate } from '../state/navigation.ts';
 import { settingsOf } from '../text/form-values.ts';
 import { visible } from '../text/visible.ts';
-import { FORMATS, subjectPath } from './registry-api.ts';
+import { expectedVersions, FORMATS, subjectPath } from './registry-api.ts';
 import { textOf } from './schema-text.tsx';
 
 interface Verdict {
@@ -24,9 +23,12 @@ interface Verdict {
  */
 export function RegisterSchema({
   from,
+  versions = [],
   onClose,
 }: {
   readonly from?: SchemaVersion | undefined;
+  /** The versions that the subject has. */
+  readonly versions?: readonly number[];
   readonly onClose: () => void;
 }) {
   const [subject, setSubject] = useState(from?.subject ?? '');
@@ -35,23 +37,18 @@ export function RegisterSchema({
   const [references, setReferences] = useState(
     (from?.references ?? []).map((each) => `${each.name}=${each.subject}:${each.version}`).join('\n'),
   );
-  const [verdict, setVerdict] = useState<Verdict & { readonly key: string }>();
-  const action = useAction();
-  const key = JSON.stringify([subject, schemaType, schema, references]);
+  const [verdict, setVerdict] = useVerdict<Verdict>([subject, schemaType, schema, references]);
   const definition = (): SchemaDefinition => ({ schema, schemaType, references: referencesOf(references) });
   const check = async (): Promise<void> => {
-    if (subject === '') throw new Error('Give the subject first.');
-    setVerdict({
-      ...(await send<Verdict>(
-        'POST',
-        encoded`/registry/compatibility/subjects/${subject}/versions?verbose=true`,
-        definition(),
-      )),
-      key,
-    });
+    setVerdict(undefined);
+    if (subject === '') throw new Error('Subject: give one first.');
+    const path = encoded`/registry/compatibility/subjects/${subject}/versions?verbose=true`;
+    setVerdict(await send<Verdict>('POST', path, definition()));
   };
   const register = async (): Promise<string> => {
-    const { id } = await send<{ readonly id: number }>('POST', `${subjectPath(subject)}/versions`, definition());
+    setVerdict(undefined);
+    const path = `${subjectPath(subject)}/versions${expectedVersions(versions)}`;
+    const { id } = await send<{ readonly id: number }>('POST', path, definition());
     navigate(link`/schemas/${subject}`);
     return `The schema has the id ${id}.`;
   };
@@ -62,11 +59,7 @@ export function RegisterSchema({
       wide
       onSubmit={register}
       onClose={onClose}
-      buttons={
-        <Button disabled={action.busy} onClick={() => action.run(check)}>
-          Check
-        </Button>
-      }
+      buttons={<FormButton work={check}>Check</FormButton>}
     >
       <div class="fields">
         {from === undefined && (
@@ -87,8 +80,7 @@ export function RegisterSchema({
         value={references}
         onChange={setReferences}
       />
-      <ErrorNote error={action.error} />
-      {verdict?.key === key && (
+      {verdict !== undefined && (
         <Note tone={verdict.is_compatible ? 'good' : 'bad'} alert>
           <strong>{verdict.is_compatible ? 'The schema is compatible.' : 'The schema is not compatible.'}</strong>
           {verdict.messages?.map((message) => (

@@ -1,5 +1,5 @@
 import type { CompatibilityLevel, Mode, SchemaType } from '@moldau/console';
-import { encoded } from '../state/address.ts';
+import { encoded, queryOf } from '../state/address.ts';
 
 /** The pause between polls. It is long, because schemas seldom change, and their lists are large. */
 export const SCHEMAS_POLL_MS = 30_000;
@@ -27,6 +27,11 @@ export const MODES: Readonly<Record<Mode, string>> = {
   READONLY_OVERRIDE: 'No schema can be registered or deleted, whatever the mode of a subject is.',
   IMPORT: 'Schemas are registered with their ids and versions, and without a check of compatibility.',
 };
+
+/** Returns the query by which a change names the versions of its subject that were shown. */
+export function expectedVersions(versions: readonly number[]): string {
+  return queryOf({ expected_versions: versions.join() || 'none' });
+}
 
 export function subjectPath(subject: string): string {
   return encoded`/registry/subjects/${subject}`;

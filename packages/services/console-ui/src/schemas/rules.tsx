@@ -6,7 +6,7 @@ import { ChangeButton, FormDialog } from '../parts/dialog.tsx';
 import { SelectField } from '../parts/fields.tsx';
 import { ErrorNote } from '../parts/states.tsx';
 import { Stat } from '../parts/stats.tsx';
-import { encoded } from '../state/address.ts';
+import { encoded, queryOf } from '../state/address.ts';
 import { formatWord, NONE } from '../text/format.ts';
 import { LEVELS, MODES, SCHEMAS_POLL_MS } from './registry-api.ts';
 
@@ -83,9 +83,11 @@ function ChangeRule({ rule, subject, now, onClose }: ChangeRuleProps) {
   const meanings: Readonly<Record<string, string>> = RULES[rule].meanings;
   const [value, setValue] = useState(now.inherited ? '' : now.value);
   const save = async (): Promise<string> => {
-    const target = subject === undefined ? path : path + encoded`/${subject}`;
+    const expected = queryOf({ expected_value: now.inherited ? 'none' : now.value });
+    const target = (subject === undefined ? path : path + encoded`/${subject}`) + expected;
     if (value !== '') await send('PUT', target, { [write]: value });
-    else if (!now.inherited) await send('DELETE', target);
+    else if (now.inherited) return 'Nothing was changed.';
+    else await send('DELETE', target);
     return `Changed the ${rule.toLowerCase()}.`;
   };
   const options = Object.keys(meanings).map((each) => [each, wordOf(each)] as const);

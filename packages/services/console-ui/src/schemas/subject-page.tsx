@@ -18,7 +18,7 @@ import { useSession } from '../state/session.ts';
 import { NONE, pluralize } from '../text/format.ts';
 import { NoRegistry } from './no-registry.tsx';
 import { RegisterSchema } from './register-schema.tsx';
-import { FORMATS, SCHEMAS_POLL_MS, subjectPath } from './registry-api.ts';
+import { expectedVersions, FORMATS, SCHEMAS_POLL_MS, subjectPath } from './registry-api.ts';
 import { RuleStat } from './rules.tsx';
 import { SchemaText, textOf } from './schema-text.tsx';
 
@@ -32,7 +32,8 @@ export function SubjectPage({ name, query }: PageProps) {
   const { has_registry } = useSession();
   const path = subjectPath(name);
   const load = useGet<readonly number[]>(has_registry ? `${path}/versions` : undefined, SCHEMAS_POLL_MS);
-  const versions = load.data?.map(String).toReversed() ?? [];
+  const live = load.data ?? [];
+  const versions = live.map(String).toReversed();
   const chosen = (parameter: string): string | undefined =>
     versions.find((version) => version === query.get(parameter));
   const version = chosen('version') ?? versions[0];
@@ -40,7 +41,10 @@ export function SubjectPage({ name, query }: PageProps) {
   const shown = useGet<SchemaVersion>(version && `${path}/versions/${version}`, 0);
   const compared = useGet<SchemaVersion>(other && `${path}/versions/${other}`, 0);
   const remove = async (below: string): Promise<string> => {
-    await send('DELETE', path + below);
+    await send(
+      'DELETE',
+      path + below + (below === '' ? expectedVersions(live) : queryOf({ expected_id: shown.data?.id })),
+    );
     if (below === '' || versions.length === 1) navigate('#/schemas');
     return below === '' ? `Deleted the subject ${name}.` : `Deleted version ${version}.`;
   };
@@ -55,7 +59,7 @@ export function SubjectPage({ name, query }: PageProps) {
             <ChangeButton
               needs={onSchemas('CREATE')}
               disabled={shown.data === undefined}
-              dialog={(close) => <RegisterSchema from={shown.data} onClose={close} />}
+              dialog={(close) => <RegisterSchema from={shown.data} versions={live} onClose={close} />}
             >
               New version
             </ChangeButton>
@@ -63,6 +67,7 @@ export function SubjectPage({ name, query }: PageProps) {
               needs={onSchemas('ALTER_CONFIGS')}
               danger
               text="Delete version"
+              disabled={shown.data === undefined}
               question={`Delete version ${version} of ${name}?`}
               onConfirm={() => remove(`/versions/${version}`)}
             >

@@ -6,12 +6,19 @@ const CODES = {
   badRequest: 400,
   forbidden: 40301,
   notAcceptable: 406,
+  conflict: 409,
   unsupportedMediaType: 415,
   busy: 503,
 };
 
 export type Reason =
-  keyof typeof ERROR_CODES | 'badRequest' | 'forbidden' | 'notAcceptable' | 'unsupportedMediaType' | 'busy';
+  | keyof typeof ERROR_CODES
+  | 'badRequest'
+  | 'forbidden'
+  | 'notAcceptable'
+  | 'conflict'
+  | 'unsupportedMediaType'
+  | 'busy';
 
 /** The registry does not carry out a request. The message tells the caller why, and what to do. */
 export class Rejection extends Error {

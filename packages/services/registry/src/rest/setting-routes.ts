@@ -12,18 +12,14 @@ import {
   shownConfig,
   shownMode,
 } from '../core/settings.ts';
+import { checkValue } from './expected-state.ts';
 import type { Call, Route } from './route.ts';
 
 export const SETTING_ROUTES: readonly Route[] = [
   ...['/config', '/config/:subject'].flatMap((path): Route[] => [
     { method: 'GET', path, read: ({ request, state }) => shownConfig(state, request.scope, inherits(request)) },
     { method: 'PUT', path, right: 'AlterConfigs', plan: changeConfig },
-    {
-      method: 'DELETE',
-      path,
-      right: 'AlterConfigs',
-      plan: ({ request, state }) => planConfigRemoval(state, request.scope),
-    },
+    { method: 'DELETE', path, right: 'AlterConfigs', plan: removeConfig },
   ]),
   ...['/mode', '/mode/:subject'].flatMap((path): Route[] => [
     {
@@ -66,7 +62,8 @@ function inherits(request: Call['request']): boolean {
  * Plans a change of a config. A request calls the level `compatibility`, and a response `compatibilityLevel`. Null
  * removes a setting.
  */
-function changeConfig({ request, state }: Call): Plan<object> {
+function changeConfig(call: Call): Plan<object> {
+  const { request, state } = call;
   const { compatibility, ...others } = request.body;
   const fields = compatibility === undefined ? others : { ...others, compatibilityLevel: compatibility };
   const given = configOf(fields);
@@ -79,19 +76,38 @@ function changeConfig({ request, state }: Call): Plan<object> {
   request.warnOfFieldsBesides(['compatibility', 'isLevelInherited', ...Object.keys(given)]);
   request.warn(...configWarnings(given));
   const { compatibilityLevel, ...rest } = given;
+  checkValue(call, { now: ownLevel(call), wanted: compatibilityLevel });
   return {
     ...planConfig(state, request.scope, { given, removed }),
     result: { compatibility: compatibilityLevel, ...rest },
   };
 }
 
-function changeMode({ request, state }: Call): Plan<object> {
+function removeConfig(call: Call): Plan<unknown> {
+  checkValue(call, { now: ownLevel(call), wanted: undefined });
+  return planConfigRemoval(call.state, call.request.scope);
+}
+
+/** The whole registry always has a level and a mode. */
+function ownLevel({ request: { scope }, state }: Call): string | undefined {
+  return (scope === '' ? shownConfig(state, scope, true) : state.configs.get(scope))?.compatibilityLevel;
+}
+
+function ownMode({ request: { scope }, state }: Call): string | undefined {
+  return scope === '' ? shownMode(state, scope, true) : state.modes.get(scope);
+}
+
+function changeMode(call: Call): Plan<object> {
+  const { request, state } = call;
   const mode = modeOf(request.body['mode']);
+  checkValue(call, { now: ownMode(call), wanted: mode });
   request.warnOfFieldsBesides(['mode']);
   return { ...planMode(state, request.scope, { mode, force: request.flag('force') }), result: { mode } };
 }
 
-function removeMode({ request, state }: Call): Plan<object> {
+function removeMode(call: Call): Plan<object> {
+  const { request, state } = call;
+  checkValue(call, { now: ownMode(call), wanted: undefined });
   const { changes, result: mode } = planModeRemoval(state, request.scope, request.flag('recursive'));
   return { changes, result: { mode } };
 }

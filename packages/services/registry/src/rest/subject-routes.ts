@@ -6,6 +6,7 @@ import type { Version } from '../core/registry-state.ts';
 import { orRejection, Rejection } from '../core/rejection.ts';
 import { ANY_CONTEXT, hasPrefix } from '../core/subject-name.ts';
 import { NO_TAGS } from './api-request.ts';
+import { checkId, checkVersions } from './expected-state.ts';
 import { type Call, missingRoute, RawBody, type Route } from './route.ts';
 import { formatVersion } from './shown-version.ts';
 
@@ -28,7 +29,11 @@ export const SUBJECT_ROUTES: readonly Route[] = [
     method: 'DELETE',
     path: SUBJECT,
     right: 'AlterConfigs',
-    plan: ({ request, state }) => planSubjectDeletion(state, request.subject, request.flag('permanent')),
+    plan: (call) => {
+      const plan = planSubjectDeletion(call.state, call.request.subject, call.request.flag('permanent'));
+      checkVersions(call);
+      return plan;
+    },
   },
   { method: 'GET', path: `${SUBJECT}/versions`, read: versionNumbers },
   {
@@ -37,6 +42,7 @@ export const SUBJECT_ROUTES: readonly Route[] = [
     right: 'Create',
     plan: async (call) => {
       const { changes, result } = await call.submissions.planRegistration(call.request.submission, call.signal);
+      checkVersions(call, { isRepeated: changes.length === 0 });
       return { changes, result: await formatVersion(call, result) };
     },
   },
@@ -46,9 +52,12 @@ export const SUBJECT_ROUTES: readonly Route[] = [
     method: 'DELETE',
     path: VERSION,
     right: 'AlterConfigs',
-    plan: ({ request, state }) => {
+    plan: (call) => {
+      const { request, state } = call;
       const deletion = { name: request.version, permanent: request.flag('permanent'), nowMs: Date.now() };
-      return planVersionDeletion(state, request.subject, deletion);
+      const plan = planVersionDeletion(state, request.subject, deletion);
+      checkId(call, plan.result);
+      return plan;
     },
   },
   {

@@ -21,6 +21,7 @@ import {
   CONNECTION_FOREIGN,
   checkConnection,
   connectionWarnings,
+  databaseFiles,
   openDatabase,
   zoneOf,
 } from '../connection.ts';
@@ -121,6 +122,7 @@ export const sqlSink: SinkConnector = defineSink({
   config: CONFIG,
   foreign: FOREIGN,
   exactNumbers: true,
+  files: (config) => databaseFiles(config),
   warnings: (config) => connectionWarnings(config),
   check: (config) => ({ ...checkConnection(config), ...checkKeys(config) }),
   async open(context) {

@@ -11,7 +11,7 @@ import {
 } from '@moldau/connect';
 import { stopAtGaps } from '../../services/gap.ts';
 import { serverStateOf } from '../catalog.ts';
-import { openDatabase, zoneOf } from '../connection.ts';
+import { databaseFiles, openDatabase, zoneOf } from '../connection.ts';
 import { type Database, inTransaction } from '../database.ts';
 import type { TimeZone } from '../time-zone.ts';
 import { topicName } from '../topic-name.ts';
@@ -46,6 +46,7 @@ export const sqlSource: SourceConnector = defineSource({
   config: SOURCE_FIELDS,
   foreign: SOURCE_FOREIGN,
   check: checkSource,
+  files: (config) => databaseFiles(config),
   warnings: sourceWarnings,
   tasksMax: (config) =>
     isSearching(config) ? Number.POSITIVE_INFINITY : Math.max(1, config['table.whitelist'].length),

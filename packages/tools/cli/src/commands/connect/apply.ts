@@ -56,7 +56,7 @@ export async function apply(context: Context, options: Options): Promise<number>
     const current = existing.get(connector.name);
     const differences = differencesOf(connector, current);
     if (differences.length === 0) context.note(`${connector.name} is unchanged`);
-    else if (context.options.dryRun !== true) await storeDefinition(rest, connector, { isNew: current === undefined });
+    else if (context.options.dryRun !== true) await storeDefinition(rest, connector, current);
     await listing.add(differences);
   }
   if (context.options.dryRun === true) context.note('nothing was changed: --dry-run');

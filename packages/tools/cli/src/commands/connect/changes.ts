@@ -3,7 +3,7 @@ import { shortened } from '@moldau/base';
 import type { Context } from '../../context.ts';
 import type { JsonError } from '../../output/json.ts';
 import type { Definition } from './definitions.ts';
-import { entriesIn, listIn, type Rest, textIn, valueIn, warningsIn } from './rest-client.ts';
+import { entriesIn, expectedVersion, listIn, type Rest, textIn, valueIn, warningsIn } from './rest-client.ts';
 
 const HIDDEN = '[hidden]';
 
@@ -89,21 +89,26 @@ function withoutPassword(value: string): string {
   return value.replace(/(:\/\/[^/:@]*:)[^/]*@/g, `$1${HIDDEN}@`).replace(/(password=)[^&;]*/gi, `$1${HIDDEN}`);
 }
 
+/** The settings of a connector, with the worker's whole description of it. */
+type StoredConfig = ReadonlyMap<string, string> & { readonly info: unknown };
+
 /** Returns the configurations by the names of their connectors. */
-export async function storedConfigs(rest: Rest): Promise<ReadonlyMap<string, ReadonlyMap<string, string>>> {
-  const configOf = (connector: unknown) =>
-    new Map(entriesIn(connector, 'info', 'config').map(([setting, value]) => [setting, String(value)]));
-  const connectors = entriesIn(await rest('GET', ['connectors'], { query: 'expand=info' }));
-  return new Map(connectors.map(([name, connector]) => [name, configOf(connector)]));
+export async function storedConfigs(rest: Rest): Promise<ReadonlyMap<string, StoredConfig>> {
+  const configOf = (info: unknown): StoredConfig =>
+    Object.assign(new Map(entriesIn(info, 'config').map(([setting, value]) => [setting, String(value)])), { info });
+  const connectors = entriesIn(await rest('GET', ['connectors'], { query: 'expand=info&expand=version' }));
+  return new Map(connectors.map(([name, connector]) => [name, configOf(valueIn(connector, 'info'))]));
 }
 
+/** Stores a definition, unless the connector has changed since it was read as `current`. */
 export async function storeDefinition(
   rest: Rest,
   definition: Definition,
-  { isNew }: { readonly isNew: boolean },
+  current: StoredConfig | undefined,
 ): Promise<void> {
   const { name, initialState } = definition;
   const config = Object.fromEntries(definition.config);
-  if (isNew) await rest('POST', ['connectors'], { body: { name, config, initial_state: initialState } });
-  else await rest('PUT', ['connectors', name, 'config'], { body: config });
+  if (current === undefined)
+    await rest('POST', ['connectors'], { body: { name, config, initial_state: initialState } });
+  else await rest('PUT', ['connectors', name, 'config'], { body: config, ...expectedVersion(current.info) });
 }

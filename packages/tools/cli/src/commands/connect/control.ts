@@ -1,6 +1,6 @@
 import { counted } from '@moldau/base';
 import type { Context } from '../../context.ts';
-import { forEachName, type RestOptions, restClient } from './rest-client.ts';
+import { expectedVersion, forEachName, type RestOptions, restClient } from './rest-client.ts';
 
 type Verb = 'pause' | 'resume' | 'stop' | 'restart' | 'delete';
 
@@ -12,7 +12,11 @@ export async function control(
   options: RestOptions & { readonly failed?: boolean },
 ): Promise<number> {
   const rest = await restClient(context, options);
-  const found = await forEachName(names, (name) => rest('GET', ['connectors', name, 'status']).then(() => name));
+  const infos = new Map<string, unknown>();
+  const found = await forEachName(names, async (name) => {
+    infos.set(name, await rest('GET', ['connectors', name], { query: 'expand=version' }));
+    return name;
+  });
   const isDryRun = context.options.dryRun === true;
   if (isDryRun) context.note('nothing was changed: --dry-run');
   else if (verb === 'delete' && found.items.length > 0)
@@ -20,7 +24,7 @@ export async function control(
       `this deletes ${counted(found.items.length, 'connector')}: ${found.items.join(', ')}. This cannot be undone: the configuration is not kept, but the offsets and topics stay`,
     );
   const send = (name: string): Promise<unknown> => {
-    if (verb === 'delete') return rest('DELETE', ['connectors', name]);
+    if (verb === 'delete') return rest('DELETE', ['connectors', name], expectedVersion(infos.get(name)));
     if (verb !== 'restart') return rest('PUT', ['connectors', name, verb]);
     return rest('POST', ['connectors', name, verb], {
       query: `includeTasks=true&onlyFailed=${options.failed === true}`,

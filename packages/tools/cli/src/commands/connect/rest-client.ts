@@ -155,6 +155,12 @@ export function entriesIn(json: unknown, ...names: readonly string[]): readonly 
   return Object.entries(value);
 }
 
+/** Returns the query by which a change names the version in a connector's info. Kafka's workers have no versions. */
+export function expectedVersion(info: unknown): { readonly query?: string } {
+  const version = valueIn(info, 'version');
+  return typeof version === 'number' ? { query: `expected_version=${version}` } : {};
+}
+
 /** Works on each name. A worker's rejection of one does not stop the others. */
 export async function forEachName<T>(
   names: readonly string[],

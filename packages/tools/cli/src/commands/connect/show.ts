@@ -32,7 +32,7 @@ export async function listConnectors(context: Context, options: RestOptions): Pr
   const all = entriesIn(await rest('GET', ['connectors'], { query: 'expand=status&expand=info' }));
   const items = all.map(([, each]) => {
     const { tasks, warnings, ...status } = statusOf(valueIn(each, 'status'));
-    const count = (wanted: string): number => tasks.filter(({ state }) => state === wanted).length;
+    const count = (wanted: string): number => tasks.filter(({ state, blocked }) => state === wanted && !blocked).length;
     return {
       ...status,
       class: textIn(each, 'info', 'config', 'connector.class'),

@@ -44,7 +44,7 @@ export async function createOutbox(context: Context, options: CreateOptions): Pr
   if (context.options.dryRun === true) context.note('nothing was changed: --dry-run');
   else {
     await database.create().catch(failInDatabase);
-    if (changed.length > 0) await storeDefinition(rest, connector, { isNew });
+    if (changed.length > 0) await storeDefinition(rest, connector, stored.get(connector.name));
     await untilWorking(context, { rest, database, name: connector.name, isChanged: !isNew && changed.length > 0 });
   }
   const change = isNew ? 'create' : changed.length > 0 ? `change ${changed.join(', ')}` : 'none';

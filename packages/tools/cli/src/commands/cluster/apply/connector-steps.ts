@@ -27,9 +27,8 @@ export async function connectorSteps(context: Context, rest: Rest, connectors: r
     const checked = await about(`connector ${name}`, () => checkDefinition(context, rest, connector));
     if (checked.problems.length > 0)
       throw new CliError('INVALID_CONFIG', checked.problems.map(({ message }) => `connector ${message}`).join('\n'));
-    const isNew = !stored.has(name);
-    const run = () => about(`connector ${name}`, () => storeDefinition(rest, connector, { isNew }));
-    if (isNew) {
+    const run = () => about(`connector ${name}`, () => storeDefinition(rest, connector, stored.get(name)));
+    if (!stored.has(name)) {
       steps.push({ change: 'create-connector', subject: name, run });
       continue;
     }

@@ -1,0 +1,38 @@
+/** Finds out, before a connector is stored, which of its files and topics would make its tasks fail. */
+import { allowedPath, PathError } from '../sdk/allowed-path.ts';
+import type { ConfigProblems, RawConfig } from '../sdk/config.ts';
+import { configOf } from '../sdk/parse-config.ts';
+import type { Plugin } from '../sdk/plugin.ts';
+import { checkTopic } from './connector-settings.ts';
+import { secretRedactor } from './secrets.ts';
+import { knownTopics } from './topic-transactions.ts';
+import { findConnector, type Validation } from './validation.ts';
+
+/** Returns the problems of a configuration whose settings are valid. */
+export function taskProblems(
+  { plugins, directories }: { readonly plugins: readonly Plugin[]; readonly directories: readonly string[] },
+  { resolved, secrets }: Pick<Validation, 'resolved' | 'secrets'>,
+): ConfigProblems {
+  const connector = findConnector(plugins, resolved);
+  const problems = new Map<string, string>();
+  for (const [setting, path] of Object.entries(connector?.files?.(configOf(connector, resolved)) ?? {})) {
+    try {
+      allowedPath(directories, path);
+    } catch (error) {
+      if (!(error instanceof PathError)) throw error;
+      problems.set(setting, secretRedactor(secrets)(error.message));
+    }
+  }
+  for (const topic of knownTopics(plugins, resolved)) {
+    const problem = checkTopic(topic);
+    if (problem !== undefined) problems.set(settingOf(topic, resolved), problem);
+  }
+  return Object.fromEntries(problems);
+}
+
+/** Returns the setting that the name of a topic begins with. */
+function settingOf(topic: string, config: RawConfig): string {
+  const isStart = ([name, value]: readonly [string, string]): boolean =>
+    name.includes('topic') && value.trim() !== '' && topic.startsWith(value.trim());
+  return Object.entries(config).find(isStart)?.[0] ?? 'connector.class';
+}
