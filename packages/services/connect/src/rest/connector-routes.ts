@@ -1,4 +1,5 @@
 /** The routes below /connectors, except offsets. Each one first reads the topics to their ends. */
+import { createHash } from 'node:crypto';
 import { isDeepStrictEqual } from 'node:util';
 import { hasOwnLogin } from '@moldau/http';
 import type { RawConfig } from '../sdk/config.ts';
@@ -143,14 +144,14 @@ async function configure(
 ): Promise<Reply> {
   const { configs } = parts;
   const { before, after } = await configs.update(name, async (current) => {
-    if (current.state === 'DELETED') checkVersion({ name, query }, current);
+    if (current.state === 'DELETED') checkVersion(parts, { name, query }, current);
     const config = { name, ...configFrom(current) };
     if (config.name !== name || name !== name.trim())
       throw new RestError(400, 'The name in the configuration must be that of the connector, without outer blanks');
     const { plan, problems } = await validateRequest(parts, { stored: current.config, given: config });
     // A repeated request finds its own change, which is no conflict.
     if (plan !== undefined && isDeepStrictEqual({ ...current, ...plan }, current)) return current;
-    checkVersion({ name, query }, current);
+    checkVersion(parts, { name, query }, current);
     if (plan === undefined) {
       const lines = Object.entries(problems).map(([setting, problem]) => `${setting}: ${problem}`);
       const title = `Connector configuration is invalid and contains the following ${lines.length} error(s):`;
@@ -167,21 +168,35 @@ async function configure(
     : { body };
 }
 
+/**
+ * Returns a hash of a connector's settings, which a stop or a restart does not change. It leaves out the secrets, which
+ * could be guessed from it.
+ */
+function versionOf({ plugins }: WorkerParts, { config }: ConnectorRecord): string {
+  const settings = JSON.stringify(Object.entries(hiddenConfig(plugins, config)).sort());
+  return createHash('sha256').update(settings).digest('hex').slice(0, 16);
+}
+
 /** Refuses a request whose `expected_version` is not that of the connector. @throws RestError */
-function checkVersion({ name, query }: Pick<RestRequest, 'name' | 'query'>, { state, epoch }: ConnectorRecord): void {
+function checkVersion(
+  parts: WorkerParts,
+  { name, query }: Pick<RestRequest, 'name' | 'query'>,
+  record: ConnectorRecord,
+): void {
   const expected = query.get('expected_version');
-  if (expected === null || (expected === String(epoch) && state !== 'DELETED')) return;
-  const change = state === 'DELETED' ? 'deleted' : 'changed or stopped';
+  if (expected === null || expected === versionOf(parts, record)) return;
+  const change = record.state === 'DELETED' ? 'deleted' : 'changed';
   throw new RestError(
     409,
     `Connector ${name} was ${change} after you had read it, so nothing was done. Read it again.`,
   );
 }
 
-async function remove({ configs, statuses }: WorkerParts, request: RestRequest): Promise<Reply> {
+async function remove(parts: WorkerParts, request: RestRequest): Promise<Reply> {
+  const { configs, statuses } = parts;
   const { name } = request;
   await configs.update(name, (current) => {
-    checkVersion(request, requireConnector(name, current));
+    checkVersion(parts, request, requireConnector(name, current));
     return withNewTasks(current, { state: 'DELETED', config: {}, taskCount: 0 });
   });
   await statuses.resetTopics(name);
@@ -211,10 +226,10 @@ function taskIn({ name, task }: RestRequest, record: ConnectorRecord): number {
 }
 
 /** The version comes only with `expand=version`, because clients of Kafka's API may reject an unknown field. */
-function infoOf({ plugins }: WorkerParts, name: string, record: ConnectorRecord, query?: URLSearchParams) {
-  const version = query?.getAll('expand').includes('version') ? record.epoch : undefined;
+function infoOf(parts: WorkerParts, name: string, record: ConnectorRecord, query?: URLSearchParams) {
+  const version = query?.getAll('expand').includes('version') ? versionOf(parts, record) : undefined;
   const tasks = taskNumbers(record).map((task) => ({ connector: name, task }));
-  return { name, config: hiddenConfig(plugins, record.config), tasks, type: record.type, version };
+  return { name, config: hiddenConfig(parts.plugins, record.config), tasks, type: record.type, version };
 }
 
 async function statusOf(parts: WorkerParts, name: string, record: ConnectorRecord) {

@@ -100,8 +100,9 @@ describe('REST API', () => {
 
   test('a change that names an old version is refused, unless it is a repetition', async () => {
     const at = '/connectors/versioned';
-    await rig.call('POST', '/connectors', { name: 'versioned', config: source, initial_state: 'STOPPED' });
+    await rig.call('POST', '/connectors', { name: 'versioned', config: source, initial_state: 'PAUSED' });
     const query = `?expected_version=${(await rig.get(`${at}?expand=version`)).version}`;
+    await rig.call('PUT', `${at}/stop`);
     const statusOfPut = async (count: string) =>
       (await rig.call('PUT', `${at}/config${query}`, { ...source, count })).status;
     expect([await statusOfPut('1'), await statusOfPut('1'), await statusOfPut('2')]).toEqual([200, 200, 409]);

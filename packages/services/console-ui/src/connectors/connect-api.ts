@@ -28,7 +28,7 @@ export interface ConnectorInfo {
   readonly name: string;
   readonly config: Config;
   /** Workers of Kafka and of 0.3.0 have none. */
-  readonly version?: number;
+  readonly version?: string;
 }
 
 /** The response of `GET /connectors?expand=status&expand=info`. */

@@ -157,8 +157,8 @@ export function entriesIn(json: unknown, ...names: readonly string[]): readonly 
 
 /** Returns the query by which a change names the version in a connector's info. Kafka's workers have no versions. */
 export function expectedVersion(info: unknown): { readonly query?: string } {
-  const version = valueIn(info, 'version');
-  return typeof version === 'number' ? { query: `expected_version=${version}` } : {};
+  const version = textIn(info, 'version');
+  return version === '' ? {} : { query: `expected_version=${encodeURIComponent(version)}` };
 }
 
 /** Works on each name. A worker's rejection of one does not stop the others. */
