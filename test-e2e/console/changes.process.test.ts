@@ -45,7 +45,7 @@ describe('console changes', () => {
     await openDialog(page, 'Delete records', { 'Type orders to confirm': 'orders' });
     expect(await dialog.getByRole('button', { name: 'Delete' }).isDisabled()).toBe(true);
     await press(dialog, 'Preview');
-    await shown(page, 'This deletes at most 5 records');
+    await shown(page, 'This deletes up to 5 records');
     await send('orders', 2);
     await confirm(dialog, 'Delete');
     await page.getByRole('row', { name: /^Partition 0 .* 5 7 / }).waitFor();
@@ -59,6 +59,51 @@ describe('console changes', () => {
     await fill(dialog, { 'Type orders to confirm': 'orders' });
     await confirm(dialog, 'Delete');
     await until('the topic is gone', async () => !(await admin.listTopics()).includes('orders'));
+  });
+
+  test('a dialog changes nothing after its topic was replaced, and deletes records before a time', async (context) => {
+    const create = async (): Promise<void> => {
+      await site.cluster.createTopic('again', { partitions: 1, configs: { 'retention.ms': '-1' } });
+      await using producer = site.client.producer({ value: string() });
+      for (const year of [2020, 2021, 2025]) await producer.send('again', { value: 'x', timestamp: Date.UTC(year, 5) });
+    };
+    await create();
+    const page = await open(context, `${site.url}/#/topics/again/partitions`);
+    const before = { Records: 'Before a time', Before: '2022-01-01T00:00', 'Type again to confirm': 'again' };
+    const dialog = await openDialog(page, 'Delete records', before);
+    await press(dialog, 'Preview');
+    await shown(page, 'This deletes up to 2 records');
+    await admin.deleteTopics(['again']);
+    await create();
+    await press(dialog, 'Delete');
+    await shown(page, 'it was deleted and created again');
+    await press(dialog, 'Preview');
+    await confirm(dialog, 'Delete');
+    await page.getByRole('row', { name: /^Partition 0 .* 2 3 / }).waitFor();
+
+    await confirm(await openDialog(page, 'Add partitions', { 'New total': '004' }), 'Add');
+    await visit(page, '/topics/again/configs');
+    await openDialog(page, 'Edit cleanup.policy', { Value: 'compact' });
+    await admin.alterConfigs([{ type: 'topic', name: 'again', setting: 'cleanup.policy', value: 'delete' }]);
+    await press(dialog, 'Save');
+    await shown(page, /policy has changed since this was planned/);
+    await confirm(dialog, 'Cancel');
+    await site.cluster.createTopic('endless', { configs: { 'cleanup.policy': '' } });
+    await visit(page, '/topics');
+    await page.getByRole('row', { name: /^endless .*Keeps all/ }).waitFor();
+  });
+
+  test('a move that leaves one copy warns, and does not start after the replicas have changed', async (context) => {
+    await site.cluster.createTopic('copies', { assignments: [{ partition: 0, brokerIds: [1, 2] }] });
+    const page = await open(context, `${site.url}/#/reassignments`);
+    const plan = { Goal: 'Move one partition', Topic: 'copies', Brokers: '1' };
+    const dialog = await openDialog(page, 'Plan a reassignment', plan);
+    await press(dialog, 'Preview');
+    await shown(page, 'Only one copy of copies/0 remains');
+    await admin.alterPartitionReassignments([{ topic: 'copies', partition: 0, replicas: [2, 1] }]);
+    await press(dialog, 'Start');
+    await shown(page, 'its replicas are 2, 1 now, not 1, 2');
+    await admin.deleteTopics(['copies']);
   });
 
   test('a group shows exact offsets, is reset as previewed, and is deleted', async (context) => {
@@ -328,11 +373,17 @@ test('console changes: backups are switched on, and a topic is forked and undele
   await visit(page, '/topics/cards/partitions');
   await expectMasked('Fork topic', 'Fork', 'cards-fork');
   const deletion = await openDialog(page, 'Delete topic', { 'Type cards-fork to confirm': 'cards-fork' });
-  await shown(page, 'the page Backups can bring back');
+  await shown(page, 'the records are kept for');
   await confirm(deletion, 'Delete');
-  await visit(page, '/backups');
+  await visit(page, '/topics/cards-fork/partitions');
+  await page.getByRole('link', { name: 'undelete it' }).click();
   await shown(page, 'cards-fork');
   expect(await accessibilityFaults(page)).toEqual([]);
   expect(await overflowOnPhone(page)).toBe(0);
   await expectMasked('Undelete cards-fork', 'Undelete', 'cards-back');
+
+  await admin.alterConfigs([{ type: 'topic', name: 'cards', setting: 'remote.log.copy.disable', value: 'true' }]);
+  await visit(page, '/topics/cards/partitions');
+  await openDialog(page, 'Delete topic');
+  await shown(page, /Deleting cards loses .* for good/);
 });

@@ -95,7 +95,7 @@ test('topic: a deletion says whether it can be undone, and among deleted topics 
     await done(cluster, 'topic create orders -p 1 -c remote.storage.enable=true -c undelete.retention.ms=7200000');
     await run(cluster, 'produce orders', `${value}\n`);
     await done(cluster, 'topic config set orders remote.log.copy.disable=true -y');
-    expect((await run(cluster, 'topic delete orders -y')).err).toMatch(/can be undone.*kept for 2/);
+    expect((await run(cluster, 'topic delete orders -y')).err).toMatch(/loses .* for good.* For 2 h, an undelete/);
   }
   const ids = (await done(cluster, 'topic list --deleted')).map((topic) => String(topic['topicId']));
   for (const id of ids) await expectRefused(cluster, 'topic undelete orders -y', id);

@@ -8,6 +8,7 @@ export * from './acls/teams.ts';
 export * from './configs/backup-config.ts';
 export * from './configs/balance-config.ts';
 export * from './configs/declared-queue.ts';
+export { recordDeletionProblem, topicDeletionProblem } from './configs/deletion-problems.ts';
 export * from './configs/held-compaction.ts';
 export { internalTopicRisks } from './configs/internal-topic-risks.ts';
 export * from './configs/kept-topics.ts';

@@ -29,12 +29,14 @@ export {
   targetOf,
   wholeUnits,
 } from './move-plans.ts';
-export { alterMoves, setMoveRate } from './moves.ts';
+export { alterMoves, moveRequestOf, moveWarnings, setMoveRate } from './moves.ts';
 export { offsetRanges } from './offset-ranges.ts';
 export { ranksOf, unpreferredPartitions } from './preferred-leaders.ts';
 export { deleteQueue, planQueueDeletion } from './queue-deletion.ts';
 export { planQueuePurge, purgeQueue } from './queue-purge.ts';
 export { findQueue, findSchedules, jobRefusal, noQueue, noSchedule, topicOfQueue, topicsOf } from './queues.ts';
+export { recordLossText, topicsForRecordDeletion } from './record-deletion.ts';
 export { type Copy, type CopySize, copyOf, sumOf, withSizes } from './replica-sizes.ts';
-export { planSeek, type Seek, type SeekTarget, type WantedSeek } from './seek-plan.ts';
+export { commitsOf, planSeek, type Seek, type SeekTarget, type WantedSeek } from './seek-plan.ts';
 export { groupOwner, ownerText, refuseOwned } from './state-owners.ts';
+export { deletePlannedTopics, planTopicDeletion } from './topic-deletion.ts';

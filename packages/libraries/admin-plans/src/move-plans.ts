@@ -40,6 +40,7 @@ export class PlanError extends Error {
 
 /** One partition that gets other replicas, or the same in another order. */
 export interface PlannedMove extends PartitionName {
+  readonly topicId: string;
   /** Replicas without this move, the preferred leader first. If a reassignment is in progress, its target. */
   readonly from: readonly number[];
   readonly to: readonly number[];
@@ -100,7 +101,13 @@ export function planMoves(
       even: true,
       start: index,
     });
-    return changes(topic, moving, placed, brokers);
+    return changes(
+      topic,
+      moving,
+      placed,
+      brokers,
+      `${leaving.size > 0 ? 'name more brokers' : 'add a broker'}, or ask for fewer replicas`,
+    );
   });
 }
 
@@ -239,6 +246,7 @@ export function planCancel(topics: readonly TopicDescription[], named: readonly 
     );
     return moving.map((each) => ({
       topic: topic.name,
+      topicId: topic.topicId,
       partition: each.partition,
       from: targetOf(each),
       to: without(each.replicas, each.addingReplicas),
@@ -271,6 +279,7 @@ function changes(
   partitions: readonly PartitionDescription[],
   placed: readonly (readonly number[] | undefined)[],
   brokers: readonly BrokerDescription[],
+  remedy = 'add a broker, or first lower the replication factor',
 ): PlannedMove[] {
   const running = runningBrokerIds(brokers);
   const domainOf = domainsIn({ brokers: new Map(brokers.map((broker) => [broker.brokerId, broker])) });
@@ -279,7 +288,7 @@ function changes(
     const name = partitionKey({ topic: topic.name, partition: each.partition });
     if (to === undefined) {
       const message = `${name} needs more brokers: too few of the allowed ones are running and not cordoned${shortageRemark(brokers)}`;
-      throw new PlanError('TOO_FEW_BROKERS', message);
+      throw new PlanError('TOO_FEW_BROKERS', message, remedy);
     }
     if (from.length === to.length && from.every((id, at) => to[at] === id)) return [];
     const shared = sharedUnitText(to, domainOf);
@@ -294,7 +303,22 @@ function changes(
         'start it, or choose another broker',
       );
     }
-    return [{ topic: topic.name, partition: each.partition, from, to, adding, removing: without(each.replicas, to) }];
+    const cordoned = brokers.find(({ brokerId, cordoned }) => cordoned && adding.includes(brokerId));
+    if (cordoned !== undefined) {
+      const message = `broker ${cordoned.brokerId} is cordoned, so it takes no replica of ${name}`;
+      throw new PlanError('USAGE', message, 'remove its cordoned.log.dirs, or choose another broker');
+    }
+    return [
+      {
+        topic: topic.name,
+        topicId: topic.topicId,
+        partition: each.partition,
+        from,
+        to,
+        adding,
+        removing: without(each.replicas, to),
+      },
+    ];
   });
 }
 

@@ -1,6 +1,6 @@
 /** Plans new committed offsets of a group. It reads the offsets of the logs, and changes nothing. */
 import { present, unreachable } from '@moldau/base';
-import { type Admin, type GroupDescription, type PartitionName, partitionKey } from '@moldau/client';
+import { type Admin, type GroupDescription, type GroupOffset, type PartitionName, partitionKey } from '@moldau/client';
 import type { Call } from './call.ts';
 import { type OffsetRange, offsetRanges } from './offset-ranges.ts';
 
@@ -19,6 +19,7 @@ export interface WantedSeek extends PartitionName {
 
 /** Old and new offset of a group in one partition. */
 export interface Seek extends PartitionName, OffsetRange {
+  readonly topicId: string;
   /** null: no offset is committed. */
   readonly from: bigint | null;
   /** What was asked for. It may be outside the log. */
@@ -38,14 +39,34 @@ export async function planSeek(
   const timed = wanted.flatMap(({ topic, partition, to }) =>
     to.kind === 'time' ? [{ topic, partition, at: { timestamp: to.timestamp } }] : [],
   );
-  const [ranges, found] = await Promise.all([offsetRanges(admin, wanted, call), admin.listOffsets(timed, call)]);
+  // The ids come before the offsets, so that they cannot belong to a newer topic.
+  const names = [...new Set(wanted.map(({ topic }) => topic))];
+  const topics = names.length === 0 ? [] : await admin.describeTopics(names, call);
+  const ids = new Map(topics.map(({ name, topicId }) => [name, topicId]));
+  // The ends come before the times. Otherwise a record that arrives in between would count as older than the time.
+  const ranges = await offsetRanges(admin, wanted, call);
+  const found = await admin.listOffsets(timed, call);
   const atTime = new Map(found.map((each) => [partitionKey(each), each.offset]));
   return wanted.map((each, index) => {
     const range = present(ranges[index], 'range');
     const from = committed.get(partitionKey(each)) ?? null;
     const target = offsetOf(each.to, { ...range, from, atTime: atTime.get(partitionKey(each)) ?? -1n });
-    return { topic: each.topic, partition: each.partition, ...range, from, target, to: within(target, range) };
+    const topicId = present(ids.get(each.topic), 'a described topic');
+    return { topic: each.topic, topicId, partition: each.partition, ...range, from, target, to: within(target, range) };
   });
+}
+
+/** Returns the commits that change something. They fail if an offset or a topic is no longer as the plan has found it. */
+export function commitsOf(seeks: readonly Seek[]): GroupOffset[] {
+  return seeks
+    .filter(({ from, to }) => from !== to)
+    .map(({ topic, topicId, partition, from, to }) => ({
+      topic,
+      partition,
+      offset: to,
+      expectedTopicId: topicId,
+      expectedOffset: from,
+    }));
 }
 
 function offsetOf(

@@ -9,7 +9,7 @@ const ON_1_AND_2 = [topic({ replicas: [1, 2] })];
 test('move plans: given replicas are taken as they are, and an unchanged partition is left out', () => {
   const cluster = { brokers: BROKERS, topics: ON_1_AND_2 };
   expect(planMoves(cluster, [FIRST], { replicas: [3, 1] })).toEqual([
-    { ...FIRST, from: [1, 2], to: [3, 1], adding: [3], removing: [2] },
+    { ...FIRST, topicId: 'id', from: [1, 2], to: [3, 1], adding: [3], removing: [2] },
   ]);
   expect(planMoves(cluster, [FIRST], { replicas: [1, 2] })).toEqual([]);
 });
@@ -18,6 +18,7 @@ test.each([
   [{ replicas: [1, 9] }, 'there is no broker 9'],
   [{ replicas: [1, 1] }, 'broker 1 is given twice'],
   [{ replicas: [1, 5] }, 'broker 5 is not running'],
+  [{ replicas: [1, 4] }, 'broker 4 is cordoned'],
   [{ replicationFactor: 4 }, 't/0 needs more brokers'],
 ])('move plans: %j is rejected', (wish, message) => {
   const brokers = [...BROKERS, broker(5, { fenced: true })];
@@ -56,6 +57,6 @@ test('move plans: a balance gives each broker its share, and is rejected while a
 test('move plans: a cancellation returns a moving partition to its original replicas', () => {
   const topics = [topic({ replicas: [3, 1, 2], addingReplicas: [3], removingReplicas: [2] }, { replicas: [1, 2] })];
   expect(planCancel(topics, [FIRST, { topic: 't', partition: 1 }])).toEqual([
-    { ...FIRST, from: [3, 1], to: [1, 2], adding: [], removing: [3] },
+    { ...FIRST, topicId: 'id', from: [3, 1], to: [1, 2], adding: [], removing: [3] },
   ]);
 });

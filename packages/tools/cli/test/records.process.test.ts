@@ -229,7 +229,10 @@ describe('topic delete-records', () => {
     const unasked = await cluster.run(['topic', 'delete-records', 'prices', '--before', 'end']);
     expect(unasked.code).not.toBe(0);
     const tried = await cluster.run(['topic', 'delete-records', 'prices', '--before', 'end', '--dry-run']);
-    expect(tried).toMatchObject({ code: 0, err: 'nothing was deleted: --dry-run\n' });
+    expect(tried).toMatchObject({
+      code: 0,
+      err: expect.stringMatching(/^this deletes up to 5 records .*\nnothing was deleted: --dry-run\n$/),
+    });
     const nothing = await cluster.run(['topic', 'delete-records', 'prices', '--before', 'start', '--yes']);
     expect(nothing).toMatchObject({ code: 0, err: 'there are no records to delete\n' });
     expect((await cluster.run(['topic', 'delete-records', 'prices', '--before', '9', '--yes'])).err).toContain(

@@ -46,7 +46,7 @@ describe('topics', () => {
     const declined = await cluster.run(['topic', 'delete', 'orders'], { terminal: true, stdin: '\n' });
     expect(declined.code).toBe(2);
     expect(declined.err).toContain(
-      'this deletes orders and all their records (2 partitions, 0 records). Continue? [y/N]',
+      'this deletes orders and all its records (2 partitions, 0 records). Continue? [y/N]',
     );
     expect((await cluster.run(['topic', 'delete', 'orders', '--dry-run'])).code).toBe(0);
     expect(await cluster.admin.listTopics()).toEqual(['orders', 'prices']);

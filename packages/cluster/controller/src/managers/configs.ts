@@ -1,4 +1,4 @@
-import { listValue, RequestError } from '@moldau/base';
+import { configConflict, listValue, RequestError, topicConflict } from '@moldau/base';
 import {
   applyBatch,
   type ClusterImage,
@@ -141,6 +141,7 @@ function alterations({
 function plainChanges(image: ClusterImage, { resource, changes, replace }: Alteration): ConfigChange[] {
   checkResource(image, resource);
   const plain = changes.map((change) => plainChange(image, resource, change));
+  for (const change of plain) checkExpected(image, resource, change);
   for (const { name, value } of plain) {
     const problem =
       configProblem(resource.type, name, value) ??
@@ -162,6 +163,25 @@ function plainChanges(image: ClusterImage, { resource, changes, replace }: Alter
   );
   const of = { resourceType: resource.type, resourceName: resource.name };
   return [...named.values(), ...others.map((name) => ConfigChange.create({ ...of, name }))];
+}
+
+/** @throws RequestError */
+function checkExpected(image: ClusterImage, resource: ConfigResource, change: ConfigChange): void {
+  const { name, value = null, expectedTopic, expectedValue } = change;
+  const conflict =
+    topicConflict(resource.name, {
+      expected: expectedTopic?.topicId,
+      present: topicByName(image, resource.name)?.topicId,
+    }) ??
+    (expectedValue &&
+      configConflict(name, {
+        expected: expectedValue.value ?? null,
+        present:
+          describeConfigs(image, resource).find((each) => each.name === name && each.source === resource.type)?.value ??
+          null,
+        wanted: value,
+      }));
+  if (conflict !== undefined) throw new RequestError('CONFLICT', conflict);
 }
 
 /** Resolves appends and subtractions against the value in force. @throws RequestError */

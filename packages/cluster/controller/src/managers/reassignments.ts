@@ -1,7 +1,14 @@
 /**
  * Starts and cancels the reassignment of partitions to other brokers. ISR changes drive a reassignment from then on.
  */
-import { type NodeId, RequestError, randomUuid, topicPartitionKey } from '@moldau/base';
+import {
+  type NodeId,
+  RequestError,
+  randomUuid,
+  replicasConflict,
+  topicConflict,
+  topicPartitionKey,
+} from '@moldau/base';
 import {
   allowsOriginOrder,
   brokersText,
@@ -61,6 +68,8 @@ export function alterPartitionReassignments(
     if (changes.has(key)) {
       return rejection('INVALID_REQUEST', `The request moves ${each.topic}-${each.partition} twice. Name it once.`);
     }
+    const conflict = conflictOf(partition, each);
+    if (conflict !== undefined) return rejection('CONFLICT', conflict);
     const problem = assignmentRejection(image, partition, each, rules);
     if (problem !== undefined) return problem;
     const verdict = judge(image, partition, each, context);
@@ -88,6 +97,17 @@ export function alterPartitionReassignments(
     records: partitionChanges([...changes.values()]),
     respond: (metadataOffset) => ({ metadataOffset, outcomes }),
   };
+}
+
+function conflictOf(state: PartitionState, move: PartitionReassignment): string | undefined {
+  const { topic, partition, replicas, expectedTopic, expectedReplicas } = move;
+  const present = targetReplicas(state).map(({ brokerId }) => brokerId);
+  // Where nothing moves, a cancellation has nothing left to do.
+  const wanted = replicas?.brokerIds ?? (isReassigning(state) ? undefined : present);
+  return (
+    topicConflict(topic, { expected: expectedTopic?.topicId, present: state.topicId }) ??
+    replicasConflict(`${topic}/${partition}`, { expected: expectedReplicas?.brokerIds, present, wanted })
+  );
 }
 
 /** Returns what is wrong with the requested brokers, whatever the state of the partition's replicas. */

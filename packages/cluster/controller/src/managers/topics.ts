@@ -7,6 +7,7 @@ import {
   type Random,
   RequestError,
   randomUuid,
+  topicConflict,
   topicNameProblem,
 } from '@moldau/base';
 import {
@@ -42,6 +43,7 @@ import {
   topicByName,
   topicCollisionKey,
   topicConfigValue,
+  topicDeletionProblem,
   topicSizeProblem,
   unkeptText,
   zoneShortage,
@@ -472,11 +474,8 @@ export function deleteTopics(
   const records = new Map<string, MetadataRecord>();
   const decide = (topic: TopicImage | undefined, unknown: Outcome): Outcome => {
     if (topic === undefined) return unknown;
-    if (isInternalTopic(topic.name))
-      return rejection(
-        'INVALID_TOPIC_EXCEPTION',
-        `Brokers store their own state in ${topic.name}. It cannot be deleted.`,
-      );
+    const problem = topicDeletionProblem(topic.name);
+    if (problem !== undefined) return rejection(problem.code, problem.message);
     const epochs = keptEpochs.get(topic.tierId);
     if (
       isKeptAfterDeletion(image, topic) &&
@@ -523,6 +522,8 @@ export function createPartitions(
     const topic = topicByName(image, grow.name);
     if (topic === undefined)
       return rejection('UNKNOWN_TOPIC_OR_PARTITION', `There is no topic "${grow.name}". Check the name.`);
+    const conflict = topicConflict(grow.name, { expected: grow.expectedTopic?.topicId, present: topic.topicId });
+    if (conflict !== undefined) return rejection('CONFLICT', conflict);
     const planned = attempt(() => planGrowth(image, topic, grow, budget, context.random));
     if (planned instanceof RequestError) return rejection(planned.code, planned.message);
     records.push(...planned);

@@ -16,6 +16,7 @@ import {
   isReassigning,
   isUncleanElection,
   type PartitionState,
+  type TopicImage,
   targetReplicas,
   topicById,
 } from '@moldau/metadata';
@@ -89,7 +90,11 @@ export function batchEvents(
       topics.add(topic, after.partition);
   }
   const sorted = [...changes].sort(([left], [right]) => (left < right ? -1 : 1));
-  const all = [...ofBrokers, ...sorted.map(([, { happening, topics }]) => ({ ...happening, topics: topics.sorted() }))];
+  const all = [
+    ...ofBrokers,
+    ...topicEvents(delta),
+    ...sorted.map(([, { happening, topics }]) => ({ ...happening, topics: topics.sorted() })),
+  ];
   // A controller without the cause may leave out changes of ISRs, so the numbers count within each kind.
   const counts = new Map<string, number>();
   return new Map(
@@ -114,6 +119,7 @@ function likenessOf(before: PartitionState, after: PartitionState): string | und
 /** Changes of ISRs come last: only they can differ between controllers. */
 function orderOf(kind: EventKind): string {
   if (kind.startsWith('broker-')) return 'b';
+  if (kind.startsWith('topic-')) return 'a';
   return kind.startsWith('reassignment-') ? 'c' : kind.startsWith('leader-') ? 'e' : 'i';
 }
 
@@ -129,6 +135,19 @@ function partitionCause(
   if (hasEnded) return 'the new replicas of the reassignment are in sync';
   const why = isDemotedIn(image, cause.brokerId ?? NO_LEADER) ? 'it is demoted' : 'its disk is nearly full, or hangs';
   return `broker ${cause.brokerId} gave up leading: ${why}`;
+}
+
+function topicEvents({ topicsDeleted, topicsCreated }: ClusterDelta): Happening[] {
+  const event = (kind: EventKind, summary: string, all: readonly TopicImage[]): Happening[] => {
+    const topics = new AffectedTopics();
+    for (const { name, partitions } of all) for (const { partition } of partitions) topics.add(name, partition);
+    return all.length === 0 ? [] : [{ kind, summary, cause: '', nodeIds: [], topics: topics.sorted() }];
+  };
+  const restored = topicsCreated.filter(({ partitions }) => partitions.some((each) => each.isRecoveringFromBucket));
+  return [
+    ...event('topic-deleted', 'the topic was deleted', topicsDeleted),
+    ...event('topic-restored', 'an undelete, a fork or a restore made the topic from the bucket', restored),
+  ];
 }
 
 function brokerEvents({ brokerId, before, after }: BrokerDelta, cause: string): Happening[] {

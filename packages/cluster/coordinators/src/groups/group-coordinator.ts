@@ -1,4 +1,12 @@
-import type { ErrorCode, LeaderEpoch, MetricSample, Ports, Random } from '@moldau/base';
+import {
+  type ErrorCode,
+  type LeaderEpoch,
+  type MetricSample,
+  offsetConflict,
+  type Ports,
+  type Random,
+  topicConflict,
+} from '@moldau/base';
 import {
   type BrokerState,
   type ClusterDelta,
@@ -8,7 +16,7 @@ import {
   topicById,
   topicByName,
 } from '@moldau/metadata';
-import type { Coverage, OffsetToMirror } from '@moldau/proto';
+import type { Coverage, ExpectedOffset, OffsetToDelete, OffsetToMirror } from '@moldau/proto';
 import type { MetadataAccess } from '../runtime/broker-access.ts';
 import { Budget } from '../runtime/budget.ts';
 import { ClosedTopics } from '../runtime/closed-topics.ts';
@@ -69,6 +77,7 @@ export interface OffsetToCommit extends TopicReference {
   readonly offset: number;
   readonly leaderEpoch: number;
   readonly metadata: string;
+  readonly expected?: ExpectedOffset | undefined;
 }
 
 export interface CommitRequest extends MemberInGeneration {
@@ -445,7 +454,7 @@ export class GroupCoordinator {
   /** Returns the outcomes in the order of the partitions. */
   async deleteOffsets(
     groupId: string,
-    wanted: readonly { readonly topic: string; readonly partition: number }[],
+    wanted: readonly OffsetToDelete[],
   ): Promise<OrFault<{ readonly outcomes: readonly (ErrorCode | undefined)[] }>> {
     const shard = this.#shardOf(groupId);
     if (typeof shard === 'string') return { error: shard };
@@ -453,9 +462,10 @@ export class GroupCoordinator {
     if (group === undefined || group.protocolType === 'share') return { error: 'GROUP_ID_NOT_FOUND' };
     if (group.state !== 'Empty' && group.protocolType !== 'consumer') return { error: 'NON_EMPTY_GROUP' };
     const read = group.state === 'Empty' ? new Set<string>() : group.subscribedTopics();
-    const outcomes = wanted.map(({ topic, partition }): ErrorCode | undefined => {
-      if (topicByName(this.#topic.image, topic)?.partitions[partition] === undefined)
-        return 'UNKNOWN_TOPIC_OR_PARTITION';
+    const outcomes = wanted.map(({ topic, partition, expected }): ErrorCode | undefined => {
+      const found = topicByName(this.#topic.image, topic);
+      if (found?.partitions[partition] === undefined) return 'UNKNOWN_TOPIC_OR_PARTITION';
+      if (hasChanged(shard, groupId, found, { partition, offset: -1, expected })) return 'CONFLICT';
       if (read === undefined || read.has(topic)) return 'GROUP_SUBSCRIBED_TO_TOPIC';
       // An open transaction may still commit an offset.
       return shard.offsets.get(groupId)?.isPending(topic, partition) === true ? 'UNSTABLE_OFFSET_COMMIT' : undefined;
@@ -549,6 +559,7 @@ export class GroupCoordinator {
     const outcomes = offsets.map((each): ErrorCode | undefined => {
       const topic = this.#topicOf(each);
       if (topic?.partitions[each.partition] === undefined) return unknownTopic(each, topic);
+      if (hasChanged(shard, groupId, topic, each)) return 'CONFLICT';
       // Every client tries again after this code. The deletion or the failover may still fail.
       if (
         this.closedTopics.has(topic.topicId) ||
@@ -578,6 +589,21 @@ export class GroupCoordinator {
     const { image } = this.#topic;
     return topic === '' ? topicById(image, topicId) : topicByName(image, topic);
   }
+}
+
+/** Whether the topic or the group's offset in it is no longer the one on which a change was planned. */
+function hasChanged(
+  shard: GroupShard,
+  groupId: string,
+  { name: topic, topicId }: TopicImage,
+  { partition, offset: wanted, expected }: Pick<OffsetToCommit, 'partition' | 'offset' | 'expected'>,
+): boolean {
+  if (expected === undefined) return false;
+  const present = shard.offsets.get(groupId)?.last({ topic, partition }, topicId)?.offset ?? -1;
+  const conflict =
+    topicConflict(topic, { expected: expected.topicId, present: topicId }) ??
+    offsetConflict(`${topic}/${partition}`, { expected: expected.offset, present, wanted });
+  return conflict !== undefined;
 }
 
 function unknownTopic({ topic }: TopicReference, found: TopicImage | undefined): ErrorCode {

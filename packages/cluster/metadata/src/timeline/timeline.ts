@@ -38,6 +38,8 @@ export type EventKind =
   | 'disk-failed'
   | 'disk-move-failed'
   | 'node-overloaded'
+  | 'topic-deleted'
+  | 'topic-restored'
   | 'group-rebalanced'
   | 'group-evicted'
   | 'client-throttled'

@@ -107,7 +107,10 @@ export class BrokerProblems {
     const [{ problems, unchecked, reports }, controllers] = await this.#askNodes('');
     // Fenced brokers and partitions have metrics of their own. Offline partitions are used here only to drop the
     // problems that they cause.
-    const causes = metadataProblems({ image: broker.image(), timeline: timeline.copy, starts: [] }, EVERYTHING);
+    const causes = metadataProblems(
+      { image: broker.image(), timeline: timeline.copy, starts: [], wallMs: this.#parts.ports.clock.wallMs() },
+      EVERYTHING,
+    );
     const samples = new Map<string, MetricSample>();
     const ofMetadata = causes.filter(({ kind }) => kind === 'offline' || kind === 'broker-demoted');
     const ofVoters = controllers.problems
@@ -147,9 +150,10 @@ export class BrokerProblems {
     ]);
     const replacedIds = controllers.notes.flatMap(({ kind, nodeIds }) => (kind === 'broker-replaced' ? nodeIds : []));
     const all = [
-      ...metadataProblems({ image: broker.image(), timeline: timeline.copy, starts }, subject).filter(
-        ({ kind, nodeIds }) => kind !== 'broker-fenced' || !nodeIds.some((id) => replacedIds.includes(id)),
-      ),
+      ...metadataProblems(
+        { image: broker.image(), timeline: timeline.copy, starts, wallMs: this.#parts.ports.clock.wallMs() },
+        subject,
+      ).filter(({ kind, nodeIds }) => kind !== 'broker-fenced' || !nodeIds.some((id) => replacedIds.includes(id))),
       ...reported,
       ...problems,
     ];

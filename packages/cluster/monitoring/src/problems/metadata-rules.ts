@@ -43,11 +43,14 @@ const CAUSE_AGE_MS_MAX = 5_000;
  */
 const FLAPS_MIN = 3;
 const FLAP_WINDOW_MS = 900_000;
+/** A topic from the bucket begins with only its leaders in sync. Its followers usually join within seconds. */
+const FILLING_MS_MAX = 30_000;
 
 interface ProblemSources {
   readonly image: ClusterImage;
   readonly timeline: Timeline;
   readonly starts: readonly ProblemStart[];
+  readonly wallMs: number;
 }
 
 /** A partition that has a problem. */
@@ -83,7 +86,10 @@ export function metadataProblems(sources: ProblemSources, subject: Selection): C
   ];
 }
 
-export function flappingBrokers({ image, timeline }: Omit<ProblemSources, 'starts'>, wallMs: number): ClusterProblem[] {
+export function flappingBrokers(
+  { image, timeline }: Pick<ProblemSources, 'image' | 'timeline'>,
+  wallMs: number,
+): ClusterProblem[] {
   const recent = oldestFirst(timeline, ['broker-fenced']).filter(
     ({ timeMs }) => Math.abs(wallMs - timeMs) < FLAP_WINDOW_MS,
   );
@@ -177,7 +183,7 @@ function brokersWithOfflineReplicas(image: ClusterImage): ReadonlySet<NodeId> {
   return found;
 }
 
-function ofPartitions({ image, timeline, starts }: ProblemSources, subject: Selection): ClusterProblem[] {
+function ofPartitions({ image, timeline, starts, wallMs }: ProblemSources, subject: Selection): ClusterProblem[] {
   const troubled = troubledPartitions(image, subject);
   for (const { kind, topicId, partitions, sinceMs } of starts) {
     const ofTopic = troubled.get(image.topics.get(topicId)?.name ?? '');
@@ -192,10 +198,23 @@ function ofPartitions({ image, timeline, starts }: ProblemSources, subject: Sele
     const isOver = cause?.kind !== 'leader-lost' && cause?.nodeIds.some((id) => nodeIds.includes(id));
     if (cause !== undefined && isOver && cause.lastTimeMs <= lastTimeMs) found.cause = undefined;
   }
+  const restoredMs = new Map(
+    oldestFirst(timeline, ['topic-restored']).flatMap(({ topics, timeMs }) =>
+      topics.map(({ topic }) => [topic, timeMs]),
+    ),
+  );
+  const isFilling = ({ topic, state, kind, missing, cause }: TroubledPartition): boolean => {
+    // The metadata may reach this broker before the event does.
+    const isNew = state.isRecoveringFromBucket && state.partitionEpoch === 0;
+    const bornMs = restoredMs.get(topic) ?? (isNew ? wallMs : -Infinity);
+    const isJoining = (id: NodeId): boolean => isActive(image.brokers.get(id)) && !isReplicaOffline(state, id);
+    const isHealthy = kind !== 'offline' && cause === undefined && missing.length > 0 && missing.every(isJoining);
+    return isHealthy && wallMs - bornMs < FILLING_MS_MAX;
+  };
   const alike = new Map<string, { problem: ClusterProblem; readonly topics: AffectedTopics }>();
-  for (const { topic, state, kind, missing, starts: known, cause } of [...troubled.values()].flatMap((each) => [
-    ...each.values(),
-  ])) {
+  for (const { topic, state, kind, missing, starts: known, cause } of [...troubled.values()]
+    .flatMap((each) => [...each.values()])
+    .filter((each) => !isFilling(each))) {
     const since = sinceOf(known.get(kind), cause);
     const fenced = missing.filter((id) => image.brokers.get(id)?.fenced !== false);
     const demoted = missing.filter((id) => isDemotedIn(image, id));

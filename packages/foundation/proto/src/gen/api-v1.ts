@@ -3781,9 +3781,10 @@ export interface OffsetToCommit {
   /** Leader epoch of the last record that was read (KIP-320); -1 if unknown. */
   readonly leaderEpoch: number;
   readonly metadata: string;
+  readonly expected?: ExpectedOffset | undefined;
 }
 export const OffsetToCommit: MessageCodec<OffsetToCommit> = messageCodec<OffsetToCommit>({
-  empty: () => ({ topic: '', topicId: '', partition: 0, offset: 0, leaderEpoch: 0, metadata: '' }),
+  empty: () => ({ topic: '', topicId: '', partition: 0, offset: 0, leaderEpoch: 0, metadata: '', expected: undefined }),
   write(w, m) {
     if (m.topic !== '') w.uint32(10).string(m.topic);
     if (m.topicId !== '') w.uint32(18).string(m.topicId);
@@ -3791,6 +3792,7 @@ export const OffsetToCommit: MessageCodec<OffsetToCommit> = messageCodec<OffsetT
     if (m.offset !== 0) int64Write(w.uint32(32), m.offset);
     if (m.leaderEpoch !== 0) w.uint32(40).int32(m.leaderEpoch);
     if (m.metadata !== '') w.uint32(50).string(m.metadata);
+    if (m.expected !== undefined) writeNested(w, 58, ExpectedOffset, m.expected);
   },
   read(r, end) {
     let topic: string = '';
@@ -3799,6 +3801,7 @@ export const OffsetToCommit: MessageCodec<OffsetToCommit> = messageCodec<OffsetT
     let offset: number = 0;
     let leaderEpoch: number = 0;
     let metadata: string = '';
+    let expected: ExpectedOffset | undefined = undefined;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -3820,11 +3823,47 @@ export const OffsetToCommit: MessageCodec<OffsetToCommit> = messageCodec<OffsetT
         case 50:
           metadata = r.string();
           break;
+        case 58:
+          expected = readNested(r, ExpectedOffset);
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { topic, topicId, partition, offset, leaderEpoch, metadata };
+    return { topic, topicId, partition, offset, leaderEpoch, metadata, expected };
+  },
+});
+
+/** The state on which a change of a committed offset was planned. If that has changed, the result is CONFLICT. */
+export interface ExpectedOffset {
+  /** Empty: any topic of that name. */
+  readonly topicId: string;
+  /** The committed offset; -1 for none. Absent: any. */
+  readonly offset: number | undefined;
+}
+export const ExpectedOffset: MessageCodec<ExpectedOffset> = messageCodec<ExpectedOffset>({
+  empty: () => ({ topicId: '', offset: undefined }),
+  write(w, m) {
+    if (m.topicId !== '') w.uint32(10).string(m.topicId);
+    if (m.offset !== undefined) int64Write(w.uint32(16), m.offset);
+  },
+  read(r, end) {
+    let topicId: string = '';
+    let offset: number | undefined = undefined;
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          topicId = r.string();
+          break;
+        case 16:
+          offset = int64Read(r);
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { topicId, offset };
   },
 });
 
@@ -4047,16 +4086,19 @@ export const DeleteOffsetsRequest: MessageCodec<DeleteOffsetsRequest> = messageC
 export interface OffsetToDelete {
   readonly topic: string;
   readonly partition: number;
+  readonly expected?: ExpectedOffset | undefined;
 }
 export const OffsetToDelete: MessageCodec<OffsetToDelete> = messageCodec<OffsetToDelete>({
-  empty: () => ({ topic: '', partition: 0 }),
+  empty: () => ({ topic: '', partition: 0, expected: undefined }),
   write(w, m) {
     if (m.topic !== '') w.uint32(10).string(m.topic);
     if (m.partition !== 0) w.uint32(16).int32(m.partition);
+    if (m.expected !== undefined) writeNested(w, 26, ExpectedOffset, m.expected);
   },
   read(r, end) {
     let topic: string = '';
     let partition: number = 0;
+    let expected: ExpectedOffset | undefined = undefined;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -4066,11 +4108,14 @@ export const OffsetToDelete: MessageCodec<OffsetToDelete> = messageCodec<OffsetT
         case 16:
           partition = r.int32();
           break;
+        case 26:
+          expected = readNested(r, ExpectedOffset);
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { topic, partition };
+    return { topic, partition, expected };
   },
 });
 
@@ -8305,9 +8350,11 @@ export interface DeletedTopicInfo {
   readonly bytes: number;
   /** The offsets of its groups are kept too. */
   readonly hasGroupOffsets: boolean;
+  /** What an undelete is known not to bring back, as its response will say. */
+  readonly omissions: readonly string[];
 }
 export const DeletedTopicInfo: MessageCodec<DeletedTopicInfo> = messageCodec<DeletedTopicInfo>({
-  empty: () => ({ name: '', topicId: '', deletedMs: 0, expiresMs: 0, partitions: 0, bytes: 0, hasGroupOffsets: false }),
+  empty: () => ({ name: '', topicId: '', deletedMs: 0, expiresMs: 0, partitions: 0, bytes: 0, hasGroupOffsets: false, omissions: [] }),
   write(w, m) {
     if (m.name !== '') w.uint32(10).string(m.name);
     if (m.topicId !== '') w.uint32(18).string(m.topicId);
@@ -8316,6 +8363,7 @@ export const DeletedTopicInfo: MessageCodec<DeletedTopicInfo> = messageCodec<Del
     if (m.partitions !== 0) w.uint32(40).int32(m.partitions);
     if (m.bytes !== 0) int64Write(w.uint32(48), m.bytes);
     if (m.hasGroupOffsets !== false) w.uint32(56).bool(m.hasGroupOffsets);
+    for (const item of m.omissions) w.uint32(66).string(item);
   },
   read(r, end) {
     let name: string = '';
@@ -8325,6 +8373,7 @@ export const DeletedTopicInfo: MessageCodec<DeletedTopicInfo> = messageCodec<Del
     let partitions: number = 0;
     let bytes: number = 0;
     let hasGroupOffsets: boolean = false;
+    const omissions: string[] = [];
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -8349,11 +8398,14 @@ export const DeletedTopicInfo: MessageCodec<DeletedTopicInfo> = messageCodec<Del
         case 56:
           hasGroupOffsets = r.bool();
           break;
+        case 66:
+          omissions.push(r.string());
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { name, topicId, deletedMs, expiresMs, partitions, bytes, hasGroupOffsets };
+    return { name, topicId, deletedMs, expiresMs, partitions, bytes, hasGroupOffsets, omissions };
   },
 });
 

@@ -1700,18 +1700,21 @@ export interface GrowTopic {
   readonly partitions: number;
   /** Assignments for the new partitions only. Optional. */
   readonly assignments: readonly ReplicaAssignment[];
+  readonly expectedTopic?: ExpectedTopic | undefined;
 }
 export const GrowTopic: MessageCodec<GrowTopic> = messageCodec<GrowTopic>({
-  empty: () => ({ name: '', partitions: 0, assignments: [] }),
+  empty: () => ({ name: '', partitions: 0, assignments: [], expectedTopic: undefined }),
   write(w, m) {
     if (m.name !== '') w.uint32(10).string(m.name);
     if (m.partitions !== 0) w.uint32(16).int32(m.partitions);
     for (const item of m.assignments) writeNested(w, 26, ReplicaAssignment, item);
+    if (m.expectedTopic !== undefined) writeNested(w, 34, ExpectedTopic, m.expectedTopic);
   },
   read(r, end) {
     let name: string = '';
     let partitions: number = 0;
     const assignments: ReplicaAssignment[] = [];
+    let expectedTopic: ExpectedTopic | undefined = undefined;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -1724,11 +1727,65 @@ export const GrowTopic: MessageCodec<GrowTopic> = messageCodec<GrowTopic>({
         case 26:
           assignments.push(readNested(r, ReplicaAssignment));
           break;
+        case 34:
+          expectedTopic = readNested(r, ExpectedTopic);
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { name, partitions, assignments };
+    return { name, partitions, assignments, expectedTopic };
+  },
+});
+
+/** The topic on which a change was planned. If another has its name now, the change is rejected with CONFLICT. */
+export interface ExpectedTopic {
+  readonly topicId: string;
+}
+export const ExpectedTopic: MessageCodec<ExpectedTopic> = messageCodec<ExpectedTopic>({
+  empty: () => ({ topicId: '' }),
+  write(w, m) {
+    if (m.topicId !== '') w.uint32(10).string(m.topicId);
+  },
+  read(r, end) {
+    let topicId: string = '';
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          topicId = r.string();
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { topicId };
+  },
+});
+
+/** The value that a resource itself had when a change was planned. If it has another, the change is rejected with CONFLICT. */
+export interface ExpectedValue {
+  /** Absent: the resource did not set the config. */
+  readonly value: string | undefined;
+}
+export const ExpectedValue: MessageCodec<ExpectedValue> = messageCodec<ExpectedValue>({
+  empty: () => ({ value: undefined }),
+  write(w, m) {
+    if (m.value !== undefined) w.uint32(10).string(m.value);
+  },
+  read(r, end) {
+    let value: string | undefined = undefined;
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          value = r.string();
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { value };
   },
 });
 
@@ -1857,15 +1914,19 @@ export interface ConfigChange {
   readonly value: string | undefined;
   /** For configs that are lists: adds the value's items to the current list or removes them. */
   readonly listChange: ListChange;
+  readonly expectedTopic?: ExpectedTopic | undefined;
+  readonly expectedValue?: ExpectedValue | undefined;
 }
 export const ConfigChange: MessageCodec<ConfigChange> = messageCodec<ConfigChange>({
-  empty: () => ({ resourceType: configResourceTypeCodec.empty, resourceName: '', name: '', value: undefined, listChange: listChangeCodec.empty }),
+  empty: () => ({ resourceType: configResourceTypeCodec.empty, resourceName: '', name: '', value: undefined, listChange: listChangeCodec.empty, expectedTopic: undefined, expectedValue: undefined }),
   write(w, m) {
     if (m.resourceType !== configResourceTypeCodec.empty) w.uint32(8).int32(configResourceTypeCodec.number(m.resourceType));
     if (m.resourceName !== '') w.uint32(18).string(m.resourceName);
     if (m.name !== '') w.uint32(26).string(m.name);
     if (m.value !== undefined) w.uint32(34).string(m.value);
     if (m.listChange !== listChangeCodec.empty) w.uint32(40).int32(listChangeCodec.number(m.listChange));
+    if (m.expectedTopic !== undefined) writeNested(w, 50, ExpectedTopic, m.expectedTopic);
+    if (m.expectedValue !== undefined) writeNested(w, 58, ExpectedValue, m.expectedValue);
   },
   read(r, end) {
     let resourceType: ConfigResourceType = configResourceTypeCodec.empty;
@@ -1873,6 +1934,8 @@ export const ConfigChange: MessageCodec<ConfigChange> = messageCodec<ConfigChang
     let name: string = '';
     let value: string | undefined = undefined;
     let listChange: ListChange = listChangeCodec.empty;
+    let expectedTopic: ExpectedTopic | undefined = undefined;
+    let expectedValue: ExpectedValue | undefined = undefined;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -1891,11 +1954,17 @@ export const ConfigChange: MessageCodec<ConfigChange> = messageCodec<ConfigChang
         case 40:
           listChange = listChangeCodec.name(r.int32());
           break;
+        case 50:
+          expectedTopic = readNested(r, ExpectedTopic);
+          break;
+        case 58:
+          expectedValue = readNested(r, ExpectedValue);
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { resourceType, resourceName, name, value, listChange };
+    return { resourceType, resourceName, name, value, listChange, expectedTopic, expectedValue };
   },
 });
 
@@ -1974,18 +2043,25 @@ export interface PartitionReassignment {
   readonly partition: number;
   /** The brokers that will have the partition, preferred leader first. Absent: cancels the current move. */
   readonly replicas: BrokerList | undefined;
+  readonly expectedTopic?: ExpectedTopic | undefined;
+  /** The replicas on which the change was planned; during a move, its target. With others it is rejected with CONFLICT. */
+  readonly expectedReplicas?: BrokerList | undefined;
 }
 export const PartitionReassignment: MessageCodec<PartitionReassignment> = messageCodec<PartitionReassignment>({
-  empty: () => ({ topic: '', partition: 0, replicas: undefined }),
+  empty: () => ({ topic: '', partition: 0, replicas: undefined, expectedTopic: undefined, expectedReplicas: undefined }),
   write(w, m) {
     if (m.topic !== '') w.uint32(10).string(m.topic);
     if (m.partition !== 0) w.uint32(16).int32(m.partition);
     if (m.replicas !== undefined) writeNested(w, 26, BrokerList, m.replicas);
+    if (m.expectedTopic !== undefined) writeNested(w, 34, ExpectedTopic, m.expectedTopic);
+    if (m.expectedReplicas !== undefined) writeNested(w, 42, BrokerList, m.expectedReplicas);
   },
   read(r, end) {
     let topic: string = '';
     let partition: number = 0;
     let replicas: BrokerList | undefined = undefined;
+    let expectedTopic: ExpectedTopic | undefined = undefined;
+    let expectedReplicas: BrokerList | undefined = undefined;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -1998,11 +2074,17 @@ export const PartitionReassignment: MessageCodec<PartitionReassignment> = messag
         case 26:
           replicas = readNested(r, BrokerList);
           break;
+        case 34:
+          expectedTopic = readNested(r, ExpectedTopic);
+          break;
+        case 42:
+          expectedReplicas = readNested(r, BrokerList);
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { topic, partition, replicas };
+    return { topic, partition, replicas, expectedTopic, expectedReplicas };
   },
 });
 

@@ -74,6 +74,7 @@ import type {
   ConfigDescription,
   ConfigTarget,
   CreatedTopicInfo,
+  ExpectedGroupOffset,
   FeaturesDescription,
   LogDirDescription,
   NewTopicSpec,
@@ -88,6 +89,7 @@ import type {
   ReplicaLogDirMove,
   ReplicaSize,
   StopAnswer,
+  TopicDeletion,
   TopicDescription,
   VoterIdentity,
 } from './calls/admin-types.ts';
@@ -189,9 +191,9 @@ export class Admin {
   /**
    * Deletes topics with their records.
    *
-   * @throws MoldauError UNKNOWN_TOPIC_OR_PARTITION, INVALID_TOPIC_EXCEPTION where brokers keep their own state
+   * @throws MoldauError UNKNOWN_TOPIC_OR_PARTITION, CONFLICT, INVALID_TOPIC_EXCEPTION where brokers keep their own state
    */
-  async deleteTopics(names: readonly string[], options: AdminOptions = {}): Promise<void> {
+  async deleteTopics(names: readonly (string | TopicDeletion)[], options: AdminOptions = {}): Promise<void> {
     this.#checkChange('deleteTopics', options, CALL_OPTIONS);
     await deleteTopics(this.#source, names, options);
   }
@@ -1087,7 +1089,7 @@ export class Admin {
    */
   async deleteGroupOffsets(
     groupId: string,
-    partitions: readonly PartitionName[],
+    partitions: readonly (PartitionName & ExpectedGroupOffset)[],
     options: AdminOptions = {},
   ): Promise<void> {
     this.#checkChange('deleteGroupOffsets', options, CALL_OPTIONS);

@@ -1,12 +1,13 @@
 import type { DeletedTopicData, MadeTopicData, ResourceList, UndeleteTopicRequest } from '@moldau/gateway';
 import { useState } from 'preact/hooks';
-import { CLUSTER, send } from '../api/request.ts';
+import { ApiError, CLUSTER, send } from '../api/request.ts';
 import { onTopic } from '../api/rights.ts';
+import { topicPath } from '../api/topic-paths.ts';
 import { useGet } from '../api/use-load.ts';
 import { ChangeButton, FormDialog } from '../parts/dialog.tsx';
 import { TextField } from '../parts/fields.tsx';
 import { Name } from '../parts/name.tsx';
-import { Empty, Loaded } from '../parts/states.tsx';
+import { Empty, Loaded, Note } from '../parts/states.tsx';
 import { Table } from '../parts/table.tsx';
 import { formatBytes, formatTime } from '../text/format.ts';
 import { showMadeTopic } from './made-topic.tsx';
@@ -65,6 +66,21 @@ export function DeletedTopics() {
   );
 }
 
+/** On the pages of a topic that does not exist: says that it was deleted, and offers the undelete while it is kept. */
+export function KeptTopicNote({ name }: { readonly name: string }) {
+  const { error } = useGet<unknown>(topicPath(name));
+  const isMissing = error instanceof ApiError && error.status === 404;
+  const { data } = useGet<ResourceList<DeletedTopicData>>(isMissing ? `${CLUSTER}/deleted-topics` : undefined);
+  const topic = data?.data.find(({ topic_name }) => topic_name === name);
+  if (topic === undefined) return null;
+  return (
+    <Note>
+      This topic was deleted at {formatTime(topic.deleted_ms)}. Until {formatTime(topic.expires_ms)} you can{' '}
+      <a href="#/backups">undelete it on the page Backups</a>.
+    </Note>
+  );
+}
+
 function Undelete({ topic, onClose }: { readonly topic: DeletedTopicData; readonly onClose: () => void }) {
   const [name, setName] = useState(topic.topic_name);
   const undelete = async (): Promise<string> => {
@@ -81,11 +97,14 @@ function Undelete({ topic, onClose }: { readonly topic: DeletedTopicData; readon
       onClose={onClose}
     >
       <p>
-        Its records and configs come back.{' '}
+        {topic.omissions.length === 0
+          ? 'Its records and configs come back.'
+          : 'Its configs come back, but not all its records.'}{' '}
         {topic.has_group_offsets && name === topic.topic_name
           ? 'Groups continue at the offsets that they had.'
           : 'The offsets of groups do not come back, so a running consumer may read all records again.'}
       </p>
+      {topic.omissions.length > 0 && <Note tone="warn">{topic.omissions.join(' ')}</Note>}
       <TextField label="Name" required value={name} onChange={setName} />
     </FormDialog>
   );

@@ -42,8 +42,12 @@ export function ConfigsTable({ path, owner, ownSource, needs = onCluster('ALTER_
   const load = useGet<ResourceList<ConfigData>>(path);
   const mayChange = useMay(needs);
   const [changedOnly, setChangedOnly] = useState(false);
-  const alter = (change: AlterConfigsRequest['data'][number]): Promise<void> =>
-    send('POST', `${path}:alter`, { data: [change] });
+  /** Names the config as it was shown. One that is not listed was not set, and the value of a secret is not known. */
+  const alter = (change: AlterConfigsRequest['data'][number]): Promise<void> => {
+    const shown = load.data?.data.find(({ name }) => name === change.name);
+    const expected = !shown?.is_sensitive && { expected_value: shown?.source === ownSource ? shown.value : null };
+    return send('POST', `${path}:alter`, { data: [{ ...change, ...expected }], expected_topic_id: shown?.topic_id });
+  };
   const edit = (config: ConfigData | undefined) => (close: () => void) => (
     <EditConfig config={config} owner={owner} alter={alter} onClose={close} />
   );

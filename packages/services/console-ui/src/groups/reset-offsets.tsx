@@ -40,9 +40,11 @@ export function ResetOffsets({ group, onClose }: { readonly group: GroupDetail; 
     });
   };
   const apply = async ({ data }: ResetOffsetsResult): Promise<string> => {
-    const offsets = data.map(({ topic_name, partition_id, new_offset }) => ({
+    const offsets = data.map(({ topic_name, topic_id, partition_id, current_offset, new_offset }) => ({
       topic_name,
       partition_id,
+      expected_topic_id: topic_id,
+      expected_offset: current_offset,
       offset: new_offset,
     }));
     return `Reset the offsets in ${countDone(await call({ to: { type: 'OFFSETS', offsets } }))}.`;
@@ -97,7 +99,7 @@ function destinationOf(type: Target, value: string): ResetOffsetsRequest['to'] {
     case 'TIME':
       return { type, time_ms: timeOf('Time', value) };
     case 'OFFSET':
-      return { type, offset: wholeOf('Offset', value) };
+      return { type, offset: wholeOf('Offset', value, 0) };
     case 'SHIFT':
       return { type, by: wholeOf('Offsets', value) };
     case 'GROUP':

@@ -6,11 +6,12 @@ import { SelectField, TextField } from '../parts/fields.tsx';
 import { Gaps } from '../parts/gaps.tsx';
 import { Name } from '../parts/name.tsx';
 import { PreviewDialog } from '../parts/preview-dialog.tsx';
-import { Empty } from '../parts/states.tsx';
+import { Empty, Note } from '../parts/states.tsx';
 import { Table } from '../parts/table.tsx';
 import { navigate } from '../state/navigation.ts';
 import { amountOf, wholeOf, wholesOf } from '../text/form-values.ts';
 import { formatBytes } from '../text/format.ts';
+import { sentence } from '../text/visible.ts';
 
 const PLANS = [
   ['BALANCE', 'Balance all brokers'],
@@ -48,9 +49,11 @@ export function Reassign({ onClose, ...given }: ReassignProps) {
   });
   const call = (request: ReassignRequest): Promise<ReassignResult> => send('POST', `${CLUSTER}/reassignments`, request);
   const apply = async ({ data }: ReassignResult): Promise<string> => {
-    const moves = data.map(({ topic_name, partition_id, target_replicas }) => ({
+    const moves = data.map(({ topic_name, topic_id, partition_id, current_replicas, target_replicas }) => ({
       topic_name,
       partition_id,
+      expected_topic_id: topic_id,
+      expected_replicas: current_replicas,
       replicas: target_replicas,
     }));
     const throttle = limit !== '' && { bytes_per_second: Math.ceil(amountOf('Limit', limit) * 2 ** 20) };
@@ -67,6 +70,11 @@ export function Reassign({ onClose, ...given }: ReassignProps) {
       preview={() => call({ plan: planOf(form), validate_only: true })}
       show={(result) => (
         <>
+          {result.warnings.map((text) => (
+            <Note key={text} tone="warn" alert>
+              {sentence(text)}
+            </Note>
+          ))}
           <Gaps gaps={result.gaps} />
           <Moves result={result} />
         </>
@@ -118,20 +126,22 @@ function planOf({
     case 'BALANCE':
       return { type };
     case 'DRAIN':
-      return { type, broker_id: wholeOf('Broker', broker) };
+      return { type, broker_id: wholeOf('Broker', broker, 0) };
     case 'DRAIN_UNIT':
-      return { type: 'DRAIN', broker_id: wholeOf('Broker', broker), whole_unit: true };
+      return { type: 'DRAIN', broker_id: wholeOf('Broker', broker, 0), whole_unit: true };
     case 'MOVES':
       return {
         type,
-        moves: [{ topic_name, partition_id: wholeOf('Partition', partition), replicas: wholesOf('Brokers', brokers) }],
+        moves: [
+          { topic_name, partition_id: wholeOf('Partition', partition, 0), replicas: wholesOf('Brokers', brokers) },
+        ],
       };
     case 'SPREAD':
       return {
         type,
         topics: [{ topic_name }],
         ...(brokers.trim() !== '' && { broker_ids: wholesOf('Brokers', brokers) }),
-        ...(replicas !== '' && { replication_factor: wholeOf('Replicas', replicas) }),
+        ...(replicas !== '' && { replication_factor: wholeOf('Replicas', replicas, 1) }),
       };
   }
 }

@@ -53,7 +53,7 @@ function Moves({ moves }: { readonly moves: readonly ReassignmentProgress[] }) {
       sortBy="Partition"
       tools={
         moves.length > 1 && (
-          <ConfirmButton danger text="Undo all" question="Undo all moves?" onConfirm={() => cancel('all')}>
+          <ConfirmButton danger text="Undo all" question="Undo all moves?" onConfirm={() => cancel(moves)}>
             {AFTER_CANCEL}
           </ConfirmButton>
         )
@@ -110,7 +110,7 @@ function Moves({ moves }: { readonly moves: readonly ReassignmentProgress[] }) {
               text="Undo"
               label={`Undo the move of ${nameOf(move)}`}
               question={`Undo the move of ${nameOf(move)}?`}
-              onConfirm={() => cancel([{ topic_name: move.topic_name, partition_id: move.partition_id }])}
+              onConfirm={() => cancel([move])}
             >
               {AFTER_CANCEL}
             </ConfirmButton>
@@ -130,6 +130,15 @@ function shareOf({ size_bytes, left_bytes, adding_replicas }: ReassignmentProgre
   return totalBytes === 0 || left_bytes === null ? undefined : 1 - left_bytes / totalBytes;
 }
 
-async function cancel(partitions: CancelRequest['partitions']): Promise<string> {
+/** Cancels exactly the moves that were shown. */
+async function cancel(moves: readonly ReassignmentProgress[]): Promise<string> {
+  const partitions: CancelRequest['partitions'] = moves.map(
+    ({ topic_name, partition_id, topic_id, target_replicas }) => ({
+      topic_name,
+      partition_id,
+      expected_topic_id: topic_id,
+      expected_replicas: target_replicas,
+    }),
+  );
   return `Undid the move of ${countDone(await send<PartitionOutcomes>('POST', `${CLUSTER}/reassignments:cancel`, { partitions }))}.`;
 }

@@ -1,10 +1,11 @@
 /** Parses the texts of form fields. Each function throws an error whose message names the field. */
 
 /** Parses a whole number, possibly negative. One that a `number` cannot hold exactly is rejected, never rounded. */
-export function wholeOf(label: string, text: string): number {
+export function wholeOf(label: string, text: string, min = -Infinity): number {
   if (!/^\s*[-+]?\d+\s*$/.test(text)) throw new Error(`${label}: write a whole number, such as 42.`);
   if (!Number.isSafeInteger(Number(text)))
     throw new Error(`${label}: the largest number is ${Number.MAX_SAFE_INTEGER}.`);
+  if (Number(text) < min) throw new Error(`${label}: write ${min} or more.`);
   return Number(text);
 }
 

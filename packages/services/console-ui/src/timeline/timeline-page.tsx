@@ -28,6 +28,7 @@ const KINDS = new Map([
   ['Disks', 'disk-failed,disk-move-failed,replica-damaged'],
   ['Overload', 'node-overloaded'],
   ['Reassignments', 'reassignment-started,reassignment-ended,repair-held'],
+  ['Topics', 'topic-deleted,topic-restored'],
   ['Rebalances', 'group-rebalanced'],
   ['Throttles', 'client-throttled,replication-throttled'],
 ]);

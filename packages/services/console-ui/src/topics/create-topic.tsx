@@ -25,8 +25,8 @@ export function CreateTopic({ onClose }: { readonly onClose: () => void }) {
       configs.push({ name: 'retention.ms', value: String(Math.round(amountOf('Retention', hours) * HOUR_MS)) });
     const request: CreateTopicRequest = {
       topic_name: name,
-      ...(partitions !== '' && { partitions_count: wholeOf('Partitions', partitions) }),
-      ...(replicas !== '' && { replication_factor: wholeOf('Replicas', replicas) }),
+      ...(partitions !== '' && { partitions_count: wholeOf('Partitions', partitions, 1) }),
+      ...(replicas !== '' && { replication_factor: wholeOf('Replicas', replicas, 1) }),
       configs,
     };
     const { warnings = [] } = await send<TopicData>('POST', `${CLUSTER}/topics`, request);

@@ -1,17 +1,19 @@
-import type { TopicDetail } from '@moldau/gateway';
+import type { TopicDeletionData } from '@moldau/gateway';
 import { send } from '../api/request.ts';
 import { topicPath } from '../api/topic-paths.ts';
 import { useGet } from '../api/use-load.ts';
 import { FormDialog } from '../parts/dialog.tsx';
+import { Loaded, Note } from '../parts/states.tsx';
 import { navigate } from '../state/navigation.ts';
-import { atMostRecords, formatDuration } from '../text/format.ts';
+import { sentence } from '../text/visible.ts';
 
-/** The dialog that deletes a topic. It also works when the size of the topic is not known. */
+/** The dialog that shows the plan of a topic's deletion, and deletes the topic as long as that plan holds. */
 export function DeleteTopic({ topic, onClose }: { readonly topic: string; readonly onClose: () => void }) {
-  const { data } = useGet<TopicDetail>(`${topicPath(topic)}/summary`, 0);
-  const count = data?.records_count ?? null;
+  const load = useGet<TopicDeletionData>(`${topicPath(topic)}/deletion`, 0);
   const remove = async (): Promise<string> => {
-    await send('DELETE', topicPath(topic));
+    if (load.data === undefined) throw new Error('Wait for the plan.');
+    const expected = new URLSearchParams({ expected_topic_id: load.data.topic_id, expected_keeps: load.data.keeps });
+    await send('DELETE', `${topicPath(topic)}?${expected}`);
     navigate('#/topics');
     return `Deleted the topic ${topic}.`;
   };
@@ -21,20 +23,18 @@ export function DeleteTopic({ topic, onClose }: { readonly topic: string; readon
       submit="Delete"
       danger
       confirmName={topic}
+      disabled={load.data === undefined}
       onSubmit={remove}
       onClose={onClose}
     >
-      <p>
-        The topic is deleted with {count === null ? 'all its records' : atMostRecords(count)}, its configs, and the
-        offsets that groups have committed in it. {undoText(data === undefined ? null : data.undelete_ms)}
-      </p>
+      <Loaded load={load}>
+        {({ keeps, loss, undoing }) => (
+          <>
+            <p>{sentence(loss)}</p>
+            <Note tone={keeps === 'all' ? 'info' : 'warn'}>{undoing.map(sentence).join(' ')}</Note>
+          </>
+        )}
+      </Loaded>
     </FormDialog>
   );
-}
-
-function undoText(undeleteMs: number | null = 0): string {
-  if (undeleteMs === null)
-    return 'There may be no way back: only a tiered topic is kept, for its undelete.retention.ms.';
-  if (undeleteMs === 0) return 'This cannot be undone.';
-  return `For ${formatDuration(undeleteMs)}, the page Backups can bring back its records and configs. They are kept that long, and longer in restore points and forks.`;
 }

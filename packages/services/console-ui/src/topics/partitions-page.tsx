@@ -158,8 +158,9 @@ function markOf(partition: PartitionSummary, id: number): Mark | undefined {
 function AddPartitions({ topic, onClose }: { readonly topic: TopicDetail; readonly onClose: () => void }) {
   const [total, setTotal] = useState(String(topic.partitions_count + 1));
   const grow = async (): Promise<string> => {
-    await send('PATCH', topicPath(topic.topic_name), { partitions_count: wholeOf('New total', total) });
-    return `The topic has ${pluralize(total, 'partition')} now.`;
+    const partitions_count = wholeOf('New total', total, topic.partitions_count + 1);
+    await send('PATCH', topicPath(topic.topic_name), { partitions_count, expected_topic_id: topic.topic_id });
+    return `The topic has ${pluralize(partitions_count, 'partition')} now.`;
   };
   return (
     <FormDialog title={`Add partitions to ${topic.topic_name}`} submit="Add" onSubmit={grow} onClose={onClose}>

@@ -1,5 +1,6 @@
 import type { ComponentChildren } from 'preact';
 import { onTopic, useMay } from '../api/rights.ts';
+import { KeptTopicNote } from '../backups/deleted-topics.tsx';
 import { ForkTopic } from '../backups/fork-topic.tsx';
 import { MadeTopicWarnings } from '../backups/made-topic.tsx';
 import { FlowLink } from '../flow/flow-link.tsx';
@@ -48,6 +49,7 @@ export function TopicFrame({ topic, tab, children }: TopicFrameProps) {
       }
     >
       <ProblemsOf kind="topic" name={topic} />
+      <KeptTopicNote name={topic} />
       <MadeTopicWarnings topic={topic} />
       <Tabs label="Topic" tabs={tabs} current={tab} />
       {children}

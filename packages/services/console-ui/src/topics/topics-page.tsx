@@ -112,6 +112,7 @@ function stateOf(topic: TopicSummary) {
 }
 
 function retentionOf({ cleanup_policy, retention_ms }: TopicSummary): string {
+  if (cleanup_policy === '') return 'Keeps all';
   if (cleanup_policy === 'compact') return 'Compacted';
   const time = retention_ms === null ? NONE : retention_ms < 0 ? 'No time limit' : formatDuration(retention_ms);
   return cleanup_policy?.includes('compact') ? `${time}, compacted` : time;

@@ -1,5 +1,5 @@
 /** Finds what a request names, or rejects it. */
-import { present } from '@moldau/base';
+import { present, topicConflict } from '@moldau/base';
 import { MoldauError, type PartitionDescription, type PartitionName, type TopicDescription } from '@moldau/client';
 import { type AdminScope, requireFound } from './admin-route.ts';
 
@@ -60,4 +60,25 @@ export async function findPartitions({ admin, call }: AdminScope, wanted: readon
 
 export function wantedPartition(name: { readonly topic_name: string; readonly partition_id: number }): WantedTopic {
   return { topic_name: name.topic_name, partition_ids: [name.partition_id] };
+}
+
+/** Refuses before a plan is made on another topic than the request names. @throws MoldauError CONFLICT */
+export function checkTopicId({ name, topicId }: TopicDescription, expected: string | undefined): void {
+  const conflict = topicConflict(name, { expected, present: topicId });
+  if (conflict !== undefined) throw new MoldauError('CONFLICT', conflict);
+}
+
+/** Returns the configs of a new topic, without those that have no value. @throws MoldauError if one has two */
+export function configsOf(
+  given: readonly { readonly name: string; readonly value?: string | null | undefined }[] = [],
+): Record<string, string> {
+  const configs = new Map<string, string>();
+  for (const { name, value } of given) {
+    if (typeof value !== 'string') continue;
+    const first = configs.get(name) ?? value;
+    if (first !== value)
+      throw new MoldauError('INVALID_CONFIG', `${name} has two values, ${first} and ${value}: give one`);
+    configs.set(name, value);
+  }
+  return Object.fromEntries(configs);
 }

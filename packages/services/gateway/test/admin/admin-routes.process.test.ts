@@ -126,6 +126,7 @@ describe.each(['grpc', 'kafka'] as const)('admin routes over %s', (protocol) => 
     const path = `/topics/${topic_name}`;
     await filledTopic(topic_name);
     const deletion = (before_offset: number) => ({ partitions: [{ partition_id: 0, before_offset }] });
+    await soon(`${path}/deletion`).toMatchObject({ keeps: 'none', loss: expect.stringContaining('10 records') });
     const preview = await api.ok('POST', `${path}/records:delete`, { partitions: 'all', validate_only: true });
     expect(preview.data).toMatchObject([{ records_count: 10 }, { records_count: 0 }]);
     expect((await api.ask('POST', `${path}/records:delete`, deletion(11))).json.message).toContain('ends at offset 10');

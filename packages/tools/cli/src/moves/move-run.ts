@@ -4,6 +4,8 @@ import {
   alterMoves,
   type Cluster,
   isMoving,
+  moveRequestOf,
+  moveWarnings,
   type PlannedMove,
   partitionsByKey,
   setMoveRate,
@@ -59,6 +61,7 @@ export async function showPlan(
 ): Promise<string> {
   const rows = await withAmounts(context, admin, topics, moves);
   await context.show({ kind: 'ReassignmentPlan', items: rows, columns: PLAN_COLUMNS });
+  for (const line of moveWarnings(moves)) context.warn(line);
   const replicas = moves.reduce((sum, { adding }) => sum + adding.length, 0);
   const isAllKnown = rows.every(({ records }) => records !== null);
   const records = rows.reduce((sum, row) => sum + (row.records ?? 0n) * BigInt(row.adding.length), 0n);
@@ -116,8 +119,7 @@ interface MoveRun {
 export async function runMoves(context: Context, admin: Admin, run: MoveRun): Promise<number> {
   const { moves, ongoing = new Set(), wait, rate } = run;
   if (rate !== undefined) await setMoveRate(admin, rate, context.call);
-  const requests = moves.map(({ topic, partition, to }) => ({ topic, partition, replicas: to }));
-  const rejected = await alterAll(context, admin, requests);
+  const rejected = await alterAll(context, admin, moves.map(moveRequestOf));
   const begun = moves.filter((move) => !rejected.has(keyOf(move)));
   const exitCode = rejected.size > 0 ? EXIT.someFailed : EXIT.done;
   if (!wait) {

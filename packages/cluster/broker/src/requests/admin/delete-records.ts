@@ -1,5 +1,5 @@
-import { type ErrorCode, enforce, listValue, type Offset, RequestError } from '@moldau/base';
-import { isInternalTopic, topicConfig, topicConfigValue } from '@moldau/metadata';
+import { type ErrorCode, enforce, type Offset, RequestError } from '@moldau/base';
+import { recordDeletionProblem, topicConfigValue } from '@moldau/metadata';
 import type { DeleteRecordsItem } from '@moldau/proto';
 import type { Access } from '../../access/authorization/access.ts';
 import { aheadOfDeposed, type LedPartition, ledPartition, replicationWaitMs } from '../leadership.ts';
@@ -38,7 +38,10 @@ export async function deleteRecords(
   enforce(access.topicIdRejection('deleteRecords', item.topicId));
   const partition = ledPartition(context, item);
   const { leader, history } = partition;
-  checkPolicy(context, partition.topic);
+  const problem = recordDeletionProblem(partition.topic, (name) =>
+    topicConfigValue(context.image(), partition.topic, name),
+  );
+  if (problem !== undefined) throw problem;
   if (partition.deletions.size + history.deletionCount >= WAITS_MAX)
     throw new RequestError(
       'REQUEST_TIMED_OUT',
@@ -63,24 +66,6 @@ const rejections: Partial<Record<ErrorCode, string>> = {
   REQUEST_TIMED_OUT: 'the deletion has begun, but not all replicas have followed yet; ask again to see when they have',
   NOT_LEADER_OR_FOLLOWER: 'another broker leads the partition now and may not know of the deletion; ask it again',
 };
-
-/** @throws RequestError */
-function checkPolicy({ image }: RequestContext, topic: string): void {
-  if (isInternalTopic(topic))
-    throw new RequestError(
-      'INVALID_TOPIC_EXCEPTION',
-      `${topic} holds internal state of the brokers, which delete its records themselves`,
-    );
-  const { keyIndex } = topicConfig(image(), topic);
-  if (keyIndex !== 'none')
-    throw new RequestError(
-      'POLICY_VIOLATION',
-      `topic ${topic} has key.index=${keyIndex}, so its records are deleted only by key; append a tombstone for each key`,
-    );
-  if (listValue(topicConfigValue(image(), topic, 'cleanup.policy')).includes('delete')) return;
-  const message = `topic ${topic} is only compacted: records are removed when newer ones have the same key; or set cleanup.policy=compact,delete`;
-  throw new RequestError('POLICY_VIOLATION', message);
-}
 
 /** @throws RequestError */
 function offsetOf({ beforeOffset }: DeleteRecordsItem, partition: LedPartition): Offset {

@@ -20,7 +20,7 @@ import {
   type TransactionCommitRequest,
 } from '@moldau/coordinators';
 import type { BrokerState } from '@moldau/metadata';
-import type { StuckRecord } from '@moldau/proto';
+import type { OffsetToDelete, StuckRecord } from '@moldau/proto';
 import type { Access } from '../../access/authorization/access.ts';
 import type { NamedAction } from '../../access/authorization/permissions.ts';
 import { Screening } from '../../access/authorization/screening.ts';
@@ -131,10 +131,7 @@ export class ClientGroups {
     return { error: undefined, topics };
   }
 
-  async deleteOffsets(
-    groupId: string,
-    wanted: readonly { readonly topic: string; readonly partition: number }[],
-  ): Response<'deleteOffsets'> {
+  async deleteOffsets(groupId: string, wanted: readonly OffsetToDelete[]): Response<'deleteOffsets'> {
     const error = this.#denied('deleteGroupOffsets', groupId);
     if (error !== undefined) return { error };
     const screening = new Screening(wanted, ({ topic }) => this.access.rejection('alterTopicOffsets', topic));

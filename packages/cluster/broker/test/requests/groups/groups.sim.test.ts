@@ -1,6 +1,7 @@
 import { errorNumber, utf8Decode } from '@moldau/base';
 import { OFFSETS_TOPIC } from '@moldau/coordinators';
 import { topicByName } from '@moldau/metadata';
+import type { ExpectedOffset } from '@moldau/proto';
 import { expect, test } from 'vitest';
 import { GroupWorld } from '../../support/group-world.ts';
 
@@ -124,6 +125,25 @@ test('offset deletion: only offsets of topics without a subscription can be dele
   expect(await world.settle(groups.deleteOffsets('g', [{ topic: 't', partition: 1 }]))).toMatchObject({
     outcomes: ['GROUP_SUBSCRIBED_TO_TOPIC'],
   });
+});
+
+test('expected offsets: a change that was planned on another offset or topic is rejected', async () => {
+  const world = new GroupWorld('expected');
+  await world.openWith(1);
+  const groups = await world.coordinator('g');
+  await world.settle(world.commit(groups, 'g', 5));
+  const place = { topic: 't', partition: 0 };
+  const commit = (expected: ExpectedOffset) => {
+    const offsets = [{ ...place, topicId: '', offset: 9, leaderEpoch: -1, metadata: '', expected }];
+    return world.settle(groups.commit('g', { memberId: '', instanceId: null, generation: -1, offsets }));
+  };
+  const fifth = { topicId: '', offset: 5 };
+  expect(await commit({ ...fifth, offset: -1 })).toEqual(['CONFLICT']);
+  expect(await commit({ ...fifth, topicId: 'other' })).toEqual(['CONFLICT']);
+  expect([await commit(fifth), await commit(fifth)]).toEqual([[undefined], [undefined]]);
+  const deleted = await world.settle(groups.deleteOffsets('g', [{ ...place, expected: fifth }]));
+  expect(deleted).toMatchObject({ outcomes: ['CONFLICT'] });
+  expect(world.committed(groups, 'g')).toBe(9);
 });
 
 test('offset expiry: unused offsets expire, and the empty group is deleted', async () => {

@@ -96,25 +96,25 @@ export class DeletedTopics {
       .sort((left, right) => left.deletedMs - right.deletedMs);
   }
 
-  list(wanted: string): DeletedTopicList {
+  list(wanted: string, omissionsOf: (topic: Deleted) => readonly string[]): DeletedTopicList {
     const deleted = this.named(wanted);
-    const topics = deleted.map(
-      ({ template: { name, partitionCount: partitions }, tierId, positionsParts, ...entry }) => {
-        let bytes = 0;
-        for (let partition = 0; partition < partitions; partition++)
-          bytes += this.#coordinator.state.manifests.get(manifestName({ tierId, partition }))?.manifest?.bytes ?? 0;
-        const { topicId, deletedMs, expiresMs } = entry;
-        return {
-          name,
-          topicId,
-          deletedMs,
-          expiresMs,
-          partitions,
-          bytes,
-          hasGroupOffsets: positionsParts !== undefined,
-        };
-      },
-    );
+    const topics = deleted.map((entry) => {
+      const { name, partitionCount: partitions } = entry.template;
+      const { topicId, tierId, deletedMs, expiresMs, positionsParts } = entry;
+      let bytes = 0;
+      for (let partition = 0; partition < partitions; partition++)
+        bytes += this.#coordinator.state.manifests.get(manifestName({ tierId, partition }))?.manifest?.bytes ?? 0;
+      return {
+        name,
+        topicId,
+        deletedMs,
+        expiresMs,
+        partitions,
+        bytes,
+        hasGroupOffsets: positionsParts !== undefined,
+        omissions: omissionsOf(entry),
+      };
+    });
     return { topics, acls: deleted.map(({ topicId, acls }) => ({ topicId, acls })) };
   }
 

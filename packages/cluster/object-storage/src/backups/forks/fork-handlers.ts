@@ -46,7 +46,7 @@ export function forkHandlers(
       reading(request, async () => verifyPoint((await coordinator.active(request.metadataOffset)).context, request)),
     ),
     unaryHandler(BackupKeeperService.listDeletedTopics, async ({ metadataOffset, name }) =>
-      (await current(metadataOffset)).deleted.list(name),
+      (await current(metadataOffset)).listDeleted(name),
     ),
     unaryHandler(BackupKeeperService.purgeDeletedTopic, async (request) => {
       const forks = await current(request.metadataOffset);

@@ -13,6 +13,7 @@ import {
   topicConfigValue,
 } from '@moldau/metadata';
 import {
+  type DeletedTopicList,
   ForkTopicRequest,
   type GroupPositions,
   type MadeTopicResponse,
@@ -37,7 +38,7 @@ import {
   templateOf,
   withOwnQueues,
 } from '../topic-template.ts';
-import { DeletedTopics } from './deleted-topics.ts';
+import { type Deleted, DeletedTopics } from './deleted-topics.ts';
 import { Deletions } from './deletions.ts';
 import { compactionReach, type Finding, survey } from './fork-survey.ts';
 import { Positions, positionsWithin } from './group-positions.ts';
@@ -109,6 +110,11 @@ export class Forks implements CoordinatorTask {
     return await this.#make(await (isLiving ? this.#living(request) : this.#inPoint(request)), request);
   }
 
+  /** Lists the deleted topics with this name, or all if it is empty. */
+  listDeleted(name: string): DeletedTopicList {
+    return this.deleted.list(name, (topic) => this.#omissionsOf(topic));
+  }
+
   async undelete({ name, topicId, newName, configs }: UndeleteTopicRequest): Promise<MadeTopicResponse> {
     const request = ForkTopicRequest.create({ source: name, name: newName || name, configs });
     this.#check(request);
@@ -120,9 +126,7 @@ export class Forks implements CoordinatorTask {
     // available. The creator of a copy must not be able to commit offsets for other people's groups.
     const isReturn = request.name === name;
     const positions = isReturn ? this.deleted.positionsOf(found) : undefined;
-    const omissions = this.#knownDamage(found.tierId);
-    if (template.configs.get('remote.log.copy.disable') === 'true')
-      omissions.push('The topic lacks the records that were produced after remote.log.copy.disable was set.');
+    const omissions = this.#omissionsOf(found);
     if (isReturn && positions === undefined && found.positionsParts !== undefined)
       omissions.push('The offsets of its groups are lost.');
     const source = { template, asOfMs, isWhole: true, manifests, warnings: [], omissions, positions };
@@ -256,6 +260,13 @@ export class Forks implements CoordinatorTask {
       warnings: [...damage, ...warnings],
       omissions: found.entry.damaged.some((each) => each.topic === source) ? [DAMAGED] : [],
     };
+  }
+
+  #omissionsOf({ tierId, template }: Deleted): string[] {
+    const omissions = this.#knownDamage(tierId);
+    if (template.configs.get('remote.log.copy.disable') === 'true')
+      omissions.push('The topic lacks the records that were produced after remote.log.copy.disable was set.');
+    return omissions;
   }
 
   #knownDamage(tierId: string): string[] {

@@ -135,6 +135,8 @@ export interface DeletedTopic {
   readonly bytes: number;
   /** Whether the offsets of its groups are kept too. Not for a topic that was deleted before version 0.2.0. */
   readonly hasGroupOffsets: boolean;
+  /** Sentences on the records that an undelete is known not to bring back. */
+  readonly omissions: readonly string[];
 }
 
 /** The restore points to delete. At least one field is needed. */

@@ -23,8 +23,25 @@ export interface CreatedTopicInfo {
   readonly replicationFactor: number;
 }
 
+/** Names the topic on which a change was planned. */
+export interface ExpectedTopicId {
+  /** If the name no longer belongs to the topic with this id, the call fails with CONFLICT. Default: any topic. */
+  readonly expectedTopicId?: string | undefined;
+}
+
+/** Names the state on which a change of a committed offset was planned. */
+export interface ExpectedGroupOffset extends ExpectedTopicId {
+  /** If the group has committed another offset, the call fails with CONFLICT. null: it must have none. */
+  readonly expectedOffset?: bigint | null | undefined;
+}
+
+/** A topic to delete. */
+export interface TopicDeletion extends ExpectedTopicId {
+  readonly name: string;
+}
+
 /** A topic that gets more partitions. */
-export interface PartitionGrowth {
+export interface PartitionGrowth extends ExpectedTopicId {
   readonly name: string;
   /** The new total. */
   readonly partitions: number;
@@ -100,11 +117,13 @@ export interface ReplicaSize {
 }
 
 /** New brokers for the replicas of a partition. */
-export interface PartitionMove {
+export interface PartitionMove extends ExpectedTopicId {
   readonly topic: string;
   readonly partition: number;
   /** Brokers, the preferred leader first. If missing, the ongoing reassignment is cancelled. */
   readonly replicas?: readonly number[] | undefined;
+  /** If the partition has other replicas, the call fails with CONFLICT. During a move, its target counts. */
+  readonly expectedReplicas?: readonly number[] | undefined;
 }
 
 /** A reassignment that has not finished. */
@@ -186,10 +205,12 @@ export interface ConfigDescription extends ConfigTarget {
   readonly entries: readonly ConfigValue[];
 }
 
-export interface ConfigAlteration extends ConfigTarget {
+export interface ConfigAlteration extends ConfigTarget, ExpectedTopicId {
   readonly setting: string;
   /** undefined restores the default. */
   readonly value: string | undefined;
+  /** If the target itself sets another value, the call fails with CONFLICT. null: it must set none. */
+  readonly expectedValue?: string | null | undefined;
 }
 
 /**
@@ -202,7 +223,7 @@ export interface OffsetSpec {
 }
 
 /** Records to delete from the start of a partition. */
-export interface RecordDeletion {
+export interface RecordDeletion extends ExpectedTopicId {
   readonly topic: string;
   readonly partition: number;
   /** Records with a lower offset are deleted; at most the partition's latest offset. */

@@ -7,6 +7,7 @@ import type { ClientParts } from '../../core/cluster/client-parts.ts';
 import { askAnyBroker, changeCluster, QUICK_ATTEMPT_MS } from '../calls/admin-calls.ts';
 import type { AdminOptions, ChangeOptions, ForceOptions } from '../calls/admin-options.ts';
 import type { ConfigAlteration, ConfigDescription, ConfigTarget } from '../calls/admin-types.ts';
+import { checkTopics, checkValues, expectedTopicOf } from '../calls/expected-state.ts';
 import { throwRejected } from '../calls/item-outcomes.ts';
 import { type GuardedOptions, MIRROR_GUARD } from '../calls/mirror-guard.ts';
 import { askBroker } from './cluster-admin.ts';
@@ -35,13 +36,24 @@ export async function alterConfigs(
   listChange: ConfigChange['listChange'] = 'unspecified',
 ): Promise<void> {
   checkList('changes', changes);
+  await checkTopics(
+    source,
+    changes.map(({ name, expectedTopicId }) => ({ topic: name, expectedTopicId })),
+    options,
+  );
+  const naming = changes.filter(({ expectedValue }) => expectedValue !== undefined);
+  // Kafka rejects a request that names a resource twice.
+  const targets = [...new Map(naming.map(({ type, name }) => [nameOf({ type, name }), { type, name }])).values()];
+  if (targets.length > 0) checkValues(naming, await describeConfigs(source, targets, options));
   const request = {
-    changes: changes.map(({ type, name, setting, value }) => ({
+    changes: changes.map(({ type, name, setting, value, expectedTopicId, expectedValue }) => ({
       resourceType: type,
       resourceName: name,
       name: setting,
       value: value && withoutUnit({ name: setting, value }),
       listChange,
+      expectedTopic: expectedTopicOf(expectedTopicId),
+      expectedValue: expectedValue === undefined ? undefined : { value: expectedValue ?? undefined },
     })),
     resources: [],
     validateOnly: options.validateOnly ?? false,

@@ -6,6 +6,7 @@ import {
   type Coverage,
   type DescribeGroupResponse,
   DescribePositionsRequest,
+  type ExpectedOffset,
   type GroupMember,
   type ListGroupsResponse,
 } from '@moldau/proto';
@@ -19,6 +20,8 @@ import { groupError, throwGroupError } from '../../core/cluster/coordinator/grou
 import { fetchAfterOwnCommits, OFFSETS_PER_REQUEST } from '../../core/cluster/coordinator/group-offsets.ts';
 import { shareIn, viewsOf } from '../../core/consumer/group/member-messages.ts';
 import type { OffsetCommitter } from '../../core/transactions/transaction.ts';
+import type { ExpectedGroupOffset } from '../calls/admin-types.ts';
+import { checkOffsets, checkTopics, expectedOffsetOf } from '../calls/expected-state.ts';
 import { commonCoverage, positionsByKafka } from '../calls/kafka-positions.ts';
 import { type Answer, type ListingOptions, listEverywhere, onceEach } from '../calls/list-everywhere.ts';
 import type { FoundGroup } from './group-lags.ts';
@@ -147,6 +150,7 @@ export async function alterGroupOffsets(
   options: CoordinatorOptions,
 ): Promise<void> {
   const coordinator = new Coordinator(source, groupId);
+  await checkExpected(source, coordinator, offsets, options);
   const outcomes: ItemOutcome[] = [];
   for (let at = 0; at < offsets.length; at += OFFSETS_PER_REQUEST) {
     const part = offsets.slice(at, at + OFFSETS_PER_REQUEST);
@@ -172,11 +176,17 @@ export async function alterGroupOffsets(
 export async function deleteGroupOffsets(
   source: ClientParts,
   groupId: string,
-  partitions: readonly PartitionName[],
+  partitions: readonly (PartitionName & ExpectedGroupOffset)[],
   options: CoordinatorOptions,
 ): Promise<void> {
   const coordinator = new Coordinator(source, groupId);
-  const request = { groupId, offsets: partitions.map(({ topic, partition }) => ({ topic, partition })) };
+  await checkExpected(source, coordinator, partitions, options);
+  const offsets = partitions.map((each) => ({
+    topic: each.topic,
+    partition: each.partition,
+    expected: expectedOf(each),
+  }));
+  const request = { groupId, offsets };
   const { errorCode, errorCodes } = await coordinator.askUntil(ApiService.deleteOffsets, request, codeOf, options);
   throwGroupError(errorCode, groupId);
   throwPartial(
@@ -215,7 +225,7 @@ function commitRequest(groupId: string, offsets: readonly GroupOffset[]): Commit
     memberId: '',
     instanceId: '',
     generation: -1,
-    offsets: offsets.map(({ topic, partition, offset, metadata }) => {
+    offsets: offsets.map(({ topic, partition, offset, metadata, ...expected }) => {
       return {
         topic,
         topicId: '',
@@ -223,9 +233,26 @@ function commitRequest(groupId: string, offsets: readonly GroupOffset[]): Commit
         offset: checkedOffset('offset', offset, { topic, partition }),
         leaderEpoch: -1,
         metadata: checkedMetadata(metadata),
+        expected: expectedOf(expected),
       };
     }),
   };
+}
+
+async function checkExpected(
+  source: ClientParts,
+  coordinator: Coordinator,
+  changes: readonly (PartitionName & ExpectedGroupOffset)[],
+  options: CoordinatorOptions,
+): Promise<void> {
+  await checkTopics(source, changes, options);
+  if (changes.some(({ expectedOffset }) => expectedOffset !== undefined))
+    checkOffsets(changes, await fetchAfterOwnCommits(source.ownCommits, coordinator, options));
+}
+
+function expectedOf(change: ExpectedGroupOffset): ExpectedOffset | undefined {
+  const [topicId, offset] = [change.expectedTopicId ?? '', expectedOffsetOf(change)];
+  return topicId === '' && offset === undefined ? undefined : { topicId, offset };
 }
 
 function outcomeOf(

@@ -1,5 +1,6 @@
 import type { MoldauError } from '../../core/base/errors.ts';
 import type { PartitionName } from '../../core/base/partition-name.ts';
+import type { ExpectedGroupOffset } from '../calls/admin-types.ts';
 
 /**
  * State of a group. `Empty`: it has no members, and its committed offsets are kept. `Stable`: each member reads its
@@ -75,7 +76,7 @@ export interface GroupDescriptions {
 }
 
 /** New committed offset of a group. */
-export interface GroupOffset extends PartitionName {
+export interface GroupOffset extends PartitionName, ExpectedGroupOffset {
   /** The next offset to read. */
   readonly offset: bigint;
   /** Default empty. */

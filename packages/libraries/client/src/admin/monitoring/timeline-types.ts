@@ -6,6 +6,7 @@
  * - Of nodes: `controller-elected`, `voter-replaced`, `broker-registered`, `broker-unfenced`, `broker-fenced`, `broker-demoted`,
  *   `broker-reinstated`, `broker-stopping`, `broker-stopped`, `broker-unregistered`, `disk-failed`,
  *   `disk-move-failed`, `node-overloaded`.
+ * - Of topics: `topic-deleted`; `topic-restored`, by an undelete, a fork or a restore.
  * - Of groups: `group-rebalanced`, at the start of a rebalance; `group-evicted`, when an idle group is deleted to make room.
  * - Of quotas: `client-throttled`, `replication-throttled`.
  */
@@ -35,6 +36,8 @@ export const CLUSTER_EVENT_KINDS = [
   'disk-failed',
   'disk-move-failed',
   'node-overloaded',
+  'topic-deleted',
+  'topic-restored',
   'group-rebalanced',
   'group-evicted',
   'client-throttled',

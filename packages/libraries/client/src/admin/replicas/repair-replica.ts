@@ -1,13 +1,15 @@
+import { topicConflict } from '@moldau/base';
 import { ReplicaApiService } from '@moldau/proto';
 import { checkPartition } from '../../core/base/checks.ts';
 import { MoldauError } from '../../core/base/errors.ts';
 import { delay } from '../../core/base/waiting.ts';
 import type { ClientParts } from '../../core/cluster/client-parts.ts';
 import { type ChangeOptions, callOptions } from '../calls/admin-options.ts';
+import type { ExpectedTopicId } from '../calls/admin-types.ts';
 import { locatePartition } from './replica-calls.ts';
 
 /** A replica that is to be replaced with a copy of another one. */
-export interface ReplicaRepair {
+export interface ReplicaRepair extends ExpectedTopicId {
   readonly topic: string;
   readonly partition: number;
   /** The broker whose replica is replaced. */
@@ -33,6 +35,8 @@ export async function repairReplica(source: ClientParts, repair: ReplicaRepair, 
   checkPartition('sourceId', sourceId);
   const { validateOnly = false, allowWritePause = false } = options;
   const { topicId, ask } = await locatePartition(source, repair, options);
+  const conflict = topicConflict(repair.topic, { expected: repair.expectedTopicId, present: topicId });
+  if (conflict !== undefined) throw new MoldauError('CONFLICT', conflict);
   const request = { topicId, partition, brokerId, sourceId, validateOnly, allowWritePause };
   source.metadata.saw((await ask(brokerId, ReplicaApiService.repairReplica, request)).metadataOffset);
   if (validateOnly) return;

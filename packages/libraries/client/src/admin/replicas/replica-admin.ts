@@ -9,6 +9,7 @@ import { movingMetadata } from '../../core/cluster/described-metadata.ts';
 import { changeCluster } from '../calls/admin-calls.ts';
 import type { AdminOptions } from '../calls/admin-options.ts';
 import type { OngoingReassignment, PartitionMove } from '../calls/admin-types.ts';
+import { checkTopics, expectedTopicOf } from '../calls/expected-state.ts';
 import { throwRejected } from '../calls/item-outcomes.ts';
 import { describeTopics } from '../topics/topic-admin.ts';
 
@@ -41,11 +42,14 @@ export async function alterPartitionReassignments(
 ): Promise<void> {
   checkPartitions('moves', moves);
   checkTopicNames(moves.map(({ topic }) => topic));
+  await checkTopics(source, moves, options);
   const request = {
-    reassignments: moves.map(({ topic, partition, replicas }) => ({
+    reassignments: moves.map(({ topic, partition, replicas, expectedTopicId, expectedReplicas }) => ({
       topic,
       partition,
       replicas: replicas && { brokerIds: replicas },
+      expectedTopic: expectedTopicOf(expectedTopicId),
+      expectedReplicas: expectedReplicas && { brokerIds: expectedReplicas },
     })),
     allowReplicationFactorChange: options.allowReplicationFactorChange ?? true,
   };

@@ -10,6 +10,7 @@ import { checkIsolation, ISOLATION, type Isolation } from '../../core/cluster/is
 import { EARLIEST, LATEST, listOffsetsAfterOwnCommits } from '../../core/cluster/list-offsets.ts';
 import { type AdminOptions, callOptions } from '../calls/admin-options.ts';
 import type { OffsetSpec, PartitionOffset, RecordDeletion } from '../calls/admin-types.ts';
+import { checkTopics } from '../calls/expected-state.ts';
 
 export async function listPartitionOffsets(
   source: ClientParts,
@@ -42,9 +43,10 @@ export async function deleteRecordsBefore(
 ): Promise<readonly bigint[]> {
   checkPartitions('deletions', deletions);
   checkTopicNames(deletions.map(({ topic }) => topic));
-  const queries = deletions.map(({ topic, partition, before }) => {
-    return { topic, partition, beforeOffset: checkedOffset('before', before, { topic, partition }) };
+  const queries = deletions.map(({ topic, partition, before, expectedTopicId: topicId }) => {
+    return { topic, topicId, partition, beforeOffset: checkedOffset('before', before, { topic, partition }) };
   });
+  await checkTopics(source, deletions, options);
   const starts = await deleteRecords(source, queries, {
     ...callOptions(options),
     skipsBucket: options.waitForBucket === false,

@@ -1,15 +1,23 @@
 /** The admin's calls for topics. */
 
 import type { KnownOptions } from '@moldau/base';
-import { withoutUnit } from '@moldau/base';
-import { ApiService } from '@moldau/proto';
+import { errorNumber, topicConflict, withoutUnit } from '@moldau/base';
+import { ApiService, type Outcome } from '@moldau/proto';
 import { checkList, checkNumber, checkObject, checkPartition } from '../../core/base/checks.ts';
+import { MoldauError } from '../../core/base/errors.ts';
 import { checkTopicNames } from '../../core/base/topic-name.ts';
 import type { ClientParts } from '../../core/cluster/client-parts.ts';
 import type { describedMetadata } from '../../core/cluster/described-metadata.ts';
 import { askMetadata, changeCluster } from '../calls/admin-calls.ts';
 import { type AdminOptions, type ChangeOptions, warnOfUnknown } from '../calls/admin-options.ts';
-import type { CreatedTopicInfo, NewTopicSpec, PartitionGrowth, TopicDescription } from '../calls/admin-types.ts';
+import type {
+  CreatedTopicInfo,
+  NewTopicSpec,
+  PartitionGrowth,
+  TopicDeletion,
+  TopicDescription,
+} from '../calls/admin-types.ts';
+import { checkTopics, expectedTopicOf } from '../calls/expected-state.ts';
 import { isUnknownTopic, throwRejected } from '../calls/item-outcomes.ts';
 import { type GuardedOptions, MIRROR_GUARD } from '../calls/mirror-guard.ts';
 import { withinMutationQuota } from './mutation-quota.ts';
@@ -20,7 +28,7 @@ const NEW_TOPIC_OPTIONS: KnownOptions<keyof NewTopicSpec> = {
 };
 
 const GROWTH_OPTIONS: KnownOptions<keyof PartitionGrowth> = {
-  names: { name: true, partitions: true, assignments: true },
+  names: { name: true, partitions: true, assignments: true, expectedTopicId: true },
   renamed: { topic: 'name', count: 'partitions' },
 };
 
@@ -35,6 +43,9 @@ export async function createTopics(
   for (const [index, { partitions, replicationFactor, assignments, configs }] of topics.entries()) {
     checkNumber(`topics[${index}].partitions`, partitions);
     checkNumber(`topics[${index}].replicationFactor`, replicationFactor);
+    // A request cannot tell 0 from a missing number, so the topic would get the default.
+    if (partitions === 0 && assignments === undefined)
+      throw new MoldauError('INVALID_PARTITIONS', 'a topic cannot have 0 partitions: give at least 1');
     if (assignments !== undefined) checkList(`topics[${index}].assignments`, assignments);
     if (configs !== undefined) checkObject(`topics[${index}].configs`, configs);
   }
@@ -70,21 +81,49 @@ export async function createTopics(
 
 export async function deleteTopics(
   source: ClientParts,
-  names: readonly string[],
+  given: readonly (string | TopicDeletion)[],
   options: AdminOptions,
 ): Promise<void> {
-  checkList('names', names);
-  checkTopicNames(names);
-  const outcomes = await withinMutationQuota(source, names, options, {
-    change: async (rest, call) =>
-      (await changeCluster(source, ApiService.deleteTopics, { names: rest, topicIds: [] }, call)).outcomes,
+  checkList('names', given);
+  const topics = given.map((each): TopicDeletion => (isDeletion(each) ? each : { name: each }));
+  checkTopicNames(topics.map(({ name }) => name));
+  await checkTopics(
+    source,
+    topics.map(({ name, expectedTopicId }) => ({ topic: name, expectedTopicId })),
+    options,
+  );
+  const outcomes = await withinMutationQuota(source, topics, options, {
+    change: (rest, call) => deleteByIdOrName(source, rest, call),
     outcomeOf: (outcome) => outcome,
   });
   throwRejected(
-    names.map((name) => ({ name, topic: name })),
+    topics.map(({ name }) => ({ name, topic: name })),
     outcomes,
   );
   source.metadata.refreshSoon();
+}
+
+function isDeletion(given: unknown): given is TopicDeletion {
+  return typeof given === 'object' && given !== null && 'name' in given;
+}
+
+/** Returns the outcomes in the order of the topics. An id cannot hit a newer topic of the same name. */
+async function deleteByIdOrName(
+  source: ClientParts,
+  topics: readonly TopicDeletion[],
+  options: AdminOptions,
+): Promise<(Outcome | undefined)[]> {
+  const idOf = ({ expectedTopicId = '' }: TopicDeletion): string => (source.isKafka ? '' : expectedTopicId);
+  const names = topics.filter((each) => idOf(each) === '').map(({ name }) => name);
+  const request = { names, topicIds: topics.map(idOf).filter(Boolean) };
+  const { outcomes } = await changeCluster(source, ApiService.deleteTopics, request, options);
+  const [byName, byId] = [outcomes.values(), outcomes.slice(names.length).values()];
+  return topics.map((topic) => {
+    const outcome = (idOf(topic) === '' ? byName : byId).next().value;
+    const conflict = topicConflict(topic.name, { expected: idOf(topic), present: undefined });
+    const isGone = conflict !== undefined && outcome?.errorCode === errorNumber('UNKNOWN_TOPIC_ID');
+    return isGone ? { errorCode: errorNumber('CONFLICT'), message: conflict } : outcome;
+  });
 }
 
 export async function createPartitions(
@@ -96,8 +135,18 @@ export async function createPartitions(
   for (const topic of topics) warnOfUnknown(source, 'createPartitions', topic, GROWTH_OPTIONS);
   checkTopicNames(topics.map(({ name }) => name));
   for (const [index, { partitions }] of topics.entries()) checkPartition(`topics[${index}].partitions`, partitions);
+  await checkTopics(
+    source,
+    topics.map(({ name, expectedTopicId }) => ({ topic: name, expectedTopicId })),
+    options,
+  );
   const request = {
-    topics: topics.map((topic) => ({ ...topic, assignments: topic.assignments ?? [] })),
+    topics: topics.map(({ name, partitions, assignments = [], expectedTopicId }) => ({
+      name,
+      partitions,
+      assignments,
+      expectedTopic: expectedTopicOf(expectedTopicId),
+    })),
     validateOnly: options.validateOnly ?? false,
     guard: options[MIRROR_GUARD],
   };

@@ -5,6 +5,8 @@ import { askLeaders, type LeaderSource } from './leader-calls.ts';
 /** Records of a partition to delete: those below `beforeOffset`. */
 export interface DeletionQuery {
   readonly topic: string;
+  /** Default: the id of the topic that has the name at each attempt. */
+  readonly topicId?: string | undefined;
   readonly partition: number;
   readonly beforeOffset: Offset;
 }
@@ -31,8 +33,8 @@ export async function deleteRecords(
     ...options,
     what: 'records deleted',
     call: async (channel, asked, timeoutMs) => {
-      const items = asked.map(({ topic, partition, beforeOffset }) => ({
-        topicId: metadata.topic(topic)?.topicId ?? '',
+      const items = asked.map(({ topic, topicId, partition, beforeOffset }) => ({
+        topicId: topicId || (metadata.topic(topic)?.topicId ?? ''),
         partition,
         beforeOffset,
       }));

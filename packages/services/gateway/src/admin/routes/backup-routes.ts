@@ -1,11 +1,13 @@
 // Only the command line reaches the folders of other clusters, because this server's masks say nothing about their
 // topics.
+
 import { unixMsProblem } from '@moldau/base';
 import { type MadeTopic, MoldauError } from '@moldau/client';
 import { HttpError } from '@moldau/http';
 import type { Route } from '../../app/route.ts';
 import type { Masking } from '../../decode/masking.ts';
 import { adminRoute } from '../admin-route.ts';
+import { configsOf } from '../lookups.ts';
 import {
   BackupList,
   DeletedTopicData,
@@ -60,7 +62,14 @@ export function backupRoutes(): Route[] {
         const { topic_name: name, time_ms: timeMs, point_id: pointId, replication_factor: replicationFactor } = body;
         const problem = timeMs === undefined ? undefined : unixMsProblem(timeMs);
         if (problem !== undefined) throw new MoldauError('INVALID_ARGUMENT', `time_ms: ${problem}`);
-        const spec = { source: path.topic_name, name, timeMs, pointId, replicationFactor, configs: configsOf(body) };
+        const spec = {
+          source: path.topic_name,
+          name,
+          timeMs,
+          pointId,
+          replicationFactor,
+          configs: configsOf(body.configs),
+        };
         checkKeepsMasks(decoder.masking, spec);
         return madeData(await admin.forkTopic(spec, SLOW_CALL).finally(() => forgetPolicies(client)));
       },
@@ -84,6 +93,7 @@ export function backupRoutes(): Route[] {
             partitions_count: topic.partitions,
             size_bytes: topic.bytes,
             has_group_offsets: topic.hasGroupOffsets,
+            omissions: [...topic.omissions],
           })),
         ),
     ),
@@ -99,7 +109,12 @@ export function backupRoutes(): Route[] {
         subject: ({ body }) => body.topic_name,
       },
       async ({ client, admin, decoder, path: { topic_name: name }, body }) => {
-        const spec = { name, newName: body.topic_name ?? name, topicId: body.topic_id, configs: configsOf(body) };
+        const spec = {
+          name,
+          newName: body.topic_name ?? name,
+          topicId: body.topic_id,
+          configs: configsOf(body.configs),
+        };
         checkKeepsMasks(decoder.masking, { source: name, name: spec.newName });
         return madeData(await admin.undeleteTopic(spec, SLOW_CALL).finally(() => forgetPolicies(client)));
       },
@@ -124,10 +139,6 @@ function checkKeepsMasks(masking: Masking, { source, name }: { readonly source: 
   if (masking.of(source).rules.every((rule) => kept.includes(rule))) return;
   const message = `${name} would show what is masked in ${source}: choose a name with the same masks, or use the command line`;
   throw new HttpError(403, 'MASKING', message);
-}
-
-function configsOf({ configs = [] }: Pick<ForkTopicRequest, 'configs'>): Record<string, string> {
-  return Object.fromEntries(configs.map(({ name, value }) => [name, value]));
 }
 
 function madeData({ name, topicId, partitions, warnings, hasGroupOffsets, isPartial }: MadeTopic): MadeTopicData {

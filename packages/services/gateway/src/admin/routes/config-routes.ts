@@ -1,11 +1,12 @@
 /** The configs of the cluster, of brokers and of topics have the same five routes. */
 
+import { unlessRejected } from '@moldau/admin-plans';
 import { type BrokerDescription, type ConfigDescription, type ConfigTarget, MoldauError } from '@moldau/client';
 import { idleTopicConfigs, isManagedConfig } from '@moldau/settings';
 import type { Route } from '../../app/route.ts';
 import { type AdminScope, adminRoute, type PathValues, requireFound } from '../admin-route.ts';
 import type { Links } from '../links.ts';
-import { findBroker } from '../lookups.ts';
+import { findBroker, findTopic } from '../lookups.ts';
 import { AlterConfigsRequest, ConfigData, UpdateConfigRequest } from '../shapes/config.ts';
 import { listOf } from '../shapes/resource.ts';
 import { forgetPolicies, readableConfigs } from '../views/topic-configs.ts';
@@ -137,15 +138,22 @@ async function targetOf(request: ConfigRequest): Promise<{ target: ConfigTarget;
 
 async function describe(request: ConfigRequest): Promise<ConfigData[]> {
   const { target, brokerId } = await targetOf(request);
+  // The id comes first, so that it cannot belong to a newer topic than the values do.
+  const topic = target.type === 'topic' && (await unlessRejected(request.call, findTopic(request, target.name)));
+  const id = topic && !(topic instanceof MoldauError) && { topic_id: topic.topicId };
   const described = await request.admin.describeConfigs([target], { ...request.call, brokerId });
-  return described.flatMap((each) => configData(request.links, each));
+  return described.flatMap((each) => configData(request.links, each)).map((config) => ({ ...config, ...id }));
 }
 
-async function alter(request: ConfigRequest, { data, validate_only }: AlterConfigsRequest): Promise<void> {
+async function alter(
+  request: ConfigRequest,
+  { data, validate_only, expected_topic_id }: AlterConfigsRequest,
+): Promise<void> {
   const { target } = await targetOf(request);
-  const changes = data.map(({ name, value, operation }) => {
-    if (operation === 'DELETE') return { ...target, setting: name, value: undefined };
-    if (typeof value === 'string') return { ...target, setting: name, value };
+  const changes = data.map(({ name, value, operation, expected_value }) => {
+    const change = { ...target, setting: name, expectedTopicId: expected_topic_id, expectedValue: expected_value };
+    if (operation === 'DELETE') return { ...change, value: undefined };
+    if (typeof value === 'string') return { ...change, value };
     throw new MoldauError('INVALID_ARGUMENT', `${name} has no value: give one, or delete the config`);
   });
   await request.admin.alterConfigs(changes, { ...request.call, validateOnly: validate_only });

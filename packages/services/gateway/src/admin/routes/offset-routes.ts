@@ -1,6 +1,6 @@
 /** Changes the committed offsets of groups. */
 
-import { planSeek, type SeekTarget, type WantedSeek } from '@moldau/admin-plans';
+import { commitsOf, planSeek, type SeekTarget, type WantedSeek } from '@moldau/admin-plans';
 import { unreachable } from '@moldau/base';
 import { type GroupDescription, MoldauError, partitionKey } from '@moldau/client';
 import type { Route } from '../../app/route.ts';
@@ -8,7 +8,7 @@ import { type AdminScope, adminRoute } from '../admin-route.ts';
 import { findPartitions, wantedPartition } from '../lookups.ts';
 import { outcomeOf, partitionName, type Rejections, rejectionsOf, throwIfAllRejected } from '../outcomes.ts';
 import { checkNotOwned, InternalQuery } from '../owned-state.ts';
-import { DeleteOffsetsRequest, ResetOffsetsRequest, ResetOffsetsResult } from '../shapes/group.ts';
+import { DeleteOffsetsRequest, type ExpectedOffset, ResetOffsetsRequest, ResetOffsetsResult } from '../shapes/group.ts';
 import { PartitionOutcomes } from '../shapes/resource.ts';
 import { GROUP } from './group-routes.ts';
 
@@ -44,9 +44,7 @@ export function offsetRoutes(): Route[] {
       async (request) => {
         const { admin, call, path, body } = request;
         await checkNotOwned(request, { type: 'group', name: request.path.consumer_group_id });
-        const names = [
-          ...new Map(body.partitions.map(partitionName).map((each) => [partitionKey(each), each])).values(),
-        ];
+        const names = [...new Map(body.partitions.map(expectedOf).map((each) => [partitionKey(each), each])).values()];
         const rejections = await rejectionsOf(admin.deleteGroupOffsets(path.consumer_group_id, names, call));
         throwIfAllRejected(rejections, names.length);
         return { data: names.map((each) => outcomeOf(each, rejections)) };
@@ -77,9 +75,10 @@ async function resetOffsets(
   let rejections: Rejections = new Map();
   if (body.validate_only !== true) {
     if (obstacle !== null) throw new MoldauError('NON_EMPTY_GROUP', obstacle);
-    const changes = seeks
-      .filter(({ from, to }) => from !== to)
-      .map(({ topic, partition, to }) => ({ topic, partition, offset: to }));
+    const named = new Map(
+      (body.to.type === 'OFFSETS' ? body.to.offsets : []).map(expectedOf).map((each) => [partitionKey(each), each]),
+    );
+    const changes = commitsOf(seeks).map((commit) => ({ ...commit, ...named.get(partitionKey(commit)) }));
     rejections = await rejectionsOf(admin.alterGroupOffsets(groupId, changes, call));
     throwIfAllRejected(rejections, changes.length);
   }
@@ -87,12 +86,21 @@ async function resetOffsets(
     obstacle,
     data: seeks.map((seek) => ({
       ...outcomeOf(seek, rejections),
+      topic_id: seek.topicId,
       current_offset: seek.from === null ? null : Number(seek.from),
       new_offset: Number(seek.to),
       earliest_offset: Number(seek.earliest),
       latest_offset: Number(seek.latest),
       is_clamped: seek.to !== seek.target,
     })),
+  };
+}
+
+function expectedOf({ expected_topic_id: expectedTopicId, expected_offset: offset, ...name }: ExpectedOffset) {
+  return {
+    ...partitionName(name),
+    ...(expectedTopicId !== undefined && { expectedTopicId }),
+    ...(offset !== undefined && { expectedOffset: offset === null ? null : BigInt(offset) }),
   };
 }
 

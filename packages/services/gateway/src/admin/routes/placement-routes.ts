@@ -6,6 +6,8 @@ import {
   type Cluster,
   copyOf,
   measureLoads,
+  moveRequestOf,
+  moveWarnings,
   PlanError,
   type PlannedMove,
   partitionsByKey,
@@ -14,15 +16,16 @@ import {
   planMoves,
   rejectWhileDown,
   setMoveRate,
+  targetOf,
   unpreferredPartitions,
   wholeUnits,
   withSizes,
 } from '@moldau/admin-plans';
-import { unreachable } from '@moldau/base';
+import { replicasConflict, unreachable } from '@moldau/base';
 import { MoldauError, type PartitionMove, type PartitionName, partitionKey } from '@moldau/client';
 import type { Route } from '../../app/route.ts';
 import { type AdminScope, adminRoute } from '../admin-route.ts';
-import { findPartitions, wantedPartition } from '../lookups.ts';
+import { checkTopicId, findPartitions, wantedPartition } from '../lookups.ts';
 import {
   outcomeOf,
   partitionName,
@@ -91,11 +94,14 @@ export function placementRoutes(): Route[] {
       },
       async (request) => {
         const { admin, call, body } = request;
-        const all =
+        const names =
           body.partitions === 'all'
-            ? await admin.listPartitionReassignments([], call)
-            : body.partitions.map(partitionName);
-        const names = all.map(({ topic, partition }) => ({ topic, partition }));
+            ? (await admin.listPartitionReassignments([], call)).map(({ topic, partition }) => ({ topic, partition }))
+            : body.partitions.map((each) => ({
+                ...partitionName(each),
+                expectedTopicId: each.expected_topic_id,
+                expectedReplicas: each.expected_replicas,
+              }));
         const rejections = await move(request, names);
         return { data: names.map((each) => outcomeOf(each, rejections)) };
       },
@@ -124,13 +130,16 @@ async function elect({ admin, call }: AdminScope, { type, partitions }: Election
 async function progress({ admin, call, links }: AdminScope) {
   const ongoing = await admin.listPartitionReassignments([], call);
   const names = [...new Set(ongoing.map(({ topic }) => topic))];
-  const partitions = partitionsByKey(names.length === 0 ? [] : await admin.describeTopics(names, call));
+  const topics = names.length === 0 ? [] : await admin.describeTopics(names, call);
+  const topicIds = new Map(topics.map(({ name, topicId }) => [name, topicId]));
+  const partitions = partitionsByKey(topics);
   const copies = ongoing.flatMap((each) => {
     const described = partitions.get(partitionKey(each));
     return described === undefined ? [] : [{ ...each, ...copyOf(each.topic, { ...described, ...each }) }];
   });
   const rows = (await withSizes(admin, copies, call)).map((each) => ({
     ...partitionRef(each),
+    topic_id: topicIds.get(each.topic) ?? '',
     leader_id: each.leaderId < 0 ? null : each.leaderId,
     target_replicas: each.replicas.filter((id) => !each.removingReplicas.includes(id)),
     adding_replicas: [...each.addingReplicas],
@@ -154,7 +163,7 @@ async function reassign(scope: AdminScope, body: ReassignRequest): Promise<Reass
     gaps = [],
   } = await planOf(scope, body.plan).catch((error: unknown) => {
     if (!(error instanceof PlanError)) throw error;
-    throw new MoldauError('INVALID_ARGUMENT', `${error.message}: ${error.hint || 'choose other brokers'}`);
+    throw new MoldauError('INVALID_ARGUMENT', [error.message, error.hint].filter(Boolean).join(': '));
   });
   const partitions = partitionsByKey(cluster.topics);
   const copies = moves.map((each) => ({
@@ -166,20 +175,19 @@ async function reassign(scope: AdminScope, body: ReassignRequest): Promise<Reass
   let rejections: Rejections = new Map();
   if (body.validate_only !== true && moves.length > 0) {
     if (body.bytes_per_second !== undefined) await setMoveRate(admin, body.bytes_per_second, call);
-    rejections = await move(
-      scope,
-      moves.map(({ topic, partition, to }) => ({ topic, partition, replicas: to })),
-    );
+    rejections = await move(scope, moves.map(moveRequestOf));
   }
   return {
     data: sized.map((each) => ({
       ...outcomeOf(each, rejections),
+      topic_id: each.topicId,
       current_replicas: [...each.from],
       target_replicas: [...each.to],
       adding_replicas: [...each.adding],
       removing_replicas: [...each.removing],
       size_bytes: each.bytes,
     })),
+    warnings: moveWarnings(moves),
     gaps: gaps.map(({ part, message }) => ({
       part,
       code: 'NOT_MEASURED',
@@ -205,6 +213,14 @@ async function planOf(
         const topic = byName.get(each.topic_name);
         const partitions = topic?.partitions.slice(each.partition_id, each.partition_id + 1) ?? [];
         const alone = { brokers, topics: topic === undefined ? [] : [{ ...topic, partitions }] };
+        if (topic !== undefined) checkTopicId(topic, each.expected_topic_id);
+        const states = {
+          expected: each.expected_replicas,
+          present: partitions.flatMap(targetOf),
+          wanted: each.replicas,
+        };
+        const conflict = replicasConflict(partitionKey(partitionName(each)), states);
+        if (conflict !== undefined) throw new MoldauError('CONFLICT', conflict);
         return planMoves(alone, [partitionName(each)], { replicas: each.replicas });
       });
       return { cluster: { brokers, topics }, moves };

@@ -1,20 +1,30 @@
 import { z } from '@hono/zod-openapi';
-import { offsetRanges } from '@moldau/admin-plans';
+import {
+  deletePlannedTopics,
+  planSeek,
+  planTopicDeletion,
+  recordLossText,
+  type SeekTarget,
+  topicsForRecordDeletion,
+  type WantedSeek,
+} from '@moldau/admin-plans';
 import { present } from '@moldau/base';
-import { MoldauError, type NewTopicSpec } from '@moldau/client';
+import { MoldauError, type NewTopicSpec, type TopicDescription } from '@moldau/client';
 import { idleTopicConfigs } from '@moldau/settings';
 import type { Route } from '../../app/route.ts';
 import { type AdminScope, adminRoute } from '../admin-route.ts';
 import type { Links } from '../links.ts';
-import { findTopic, partitionIn } from '../lookups.ts';
+import { checkTopicId, configsOf, findTopic, partitionIn } from '../lookups.ts';
 import { checkNotOwned, InternalQuery } from '../owned-state.ts';
 import { gaps as gapsField, listOf } from '../shapes/resource.ts';
 import {
   CreateTopicRequest,
   DeletedRecords,
   DeleteRecordsRequest,
+  DeleteTopicQuery,
   GrowTopicRequest,
   TopicData,
+  TopicDeletionData,
   TopicDetail,
   TopicName,
   TopicSummary,
@@ -88,8 +98,27 @@ export function topicRoutes(): Route[] {
       async (request) => {
         const { admin, call, links, path, body } = request;
         const topic = await findTopic(request, path.topic_name);
-        await admin.createPartitions([{ name: topic.name, partitions: body.partitions_count }], call);
+        await admin.createPartitions(
+          [{ name: topic.name, partitions: body.partitions_count, expectedTopicId: body.expected_topic_id }],
+          call,
+        );
         return topicData(links, topic.name, body.partitions_count, replicationFactorOf(topic));
+      },
+    ),
+    adminRoute(
+      {
+        method: 'get',
+        path: `${TOPIC}/deletion`,
+        id: 'planTopicDeletion',
+        summary: 'Show what the deletion of a topic would lose',
+        query: InternalQuery,
+        response: TopicDeletionData,
+      },
+      async (request) => {
+        await checkNotOwned(request, { type: 'topic', name: request.path.topic_name });
+        const topic = await findTopic(request, request.path.topic_name);
+        const { topics, loss, undoing } = await planTopicDeletion(request.admin, [topic], request.call);
+        return { topic_id: topic.topicId, keeps: present(topics[0], 'the topic').keeps, loss, undoing: [...undoing] };
       },
     ),
     adminRoute(
@@ -98,11 +127,13 @@ export function topicRoutes(): Route[] {
         path: TOPIC,
         id: 'deleteTopic',
         summary: 'Delete a topic with its records',
-        query: InternalQuery,
+        query: DeleteTopicQuery.extend(InternalQuery.shape),
       },
       async (request) => {
-        await checkNotOwned(request, { type: 'topic', name: request.path.topic_name });
-        await request.admin.deleteTopics([request.path.topic_name], request.call);
+        const { admin, call, path, query } = request;
+        await checkNotOwned(request, { type: 'topic', name: path.topic_name });
+        const { expected_topic_id: topicId = '', expected_keeps: keeps } = query;
+        await deletePlannedTopics(admin, [{ name: path.topic_name, topicId, keeps }], call);
       },
     ),
     adminRoute(
@@ -164,7 +195,8 @@ export function topicRoutes(): Route[] {
         query: InternalQuery,
         body: DeleteRecordsRequest,
         response: DeletedRecords,
-        subject: ({ body }) => body.partitions,
+        subject: ({ body: { partitions, before_time_ms } }) =>
+          before_time_ms === undefined ? partitions : { before_time_ms },
       },
       async (request) => {
         await checkNotOwned(request, { type: 'topic', name: request.path.topic_name });
@@ -184,14 +216,14 @@ function specOf(body: CreateTopicRequest): NewTopicSpec {
     const message = 'replicas_assignments replaces partitions_count and replication_factor: leave these out';
     throw new MoldauError('INVALID_ARGUMENT', message);
   }
+  if (replication_factor === 0)
+    throw new MoldauError('INVALID_REPLICATION_FACTOR', 'a partition cannot have 0 replicas: give at least 1');
   return {
     name: topic_name,
     partitions: partitions_count,
     replicationFactor: replication_factor,
     assignments: assignments.length > 0 ? assignments : undefined,
-    configs: Object.fromEntries(
-      configs.flatMap(({ name, value }) => (typeof value === 'string' ? [[name, value]] : [])),
-    ),
+    configs: configsOf(configs),
   };
 }
 
@@ -210,34 +242,45 @@ function topicData(links: Links, name: string, partitionCount: number, replicati
 
 /** Deletes records. All offsets are checked first, so that a wrong one deletes nothing. */
 async function deleteRecords(scope: AdminScope, name: string, body: DeleteRecordsRequest): Promise<DeletedRecords> {
-  const { admin, call } = scope;
-  const topic = await findTopic(scope, name);
-  const wanted =
-    body.partitions === 'all'
-      ? topic.partitions.map(({ partition }) => ({ topic: name, partition, before: undefined }))
-      : body.partitions.map(({ partition_id, before_offset }) => {
-          return { topic: name, partition: partitionIn(topic, partition_id).partition, before: BigInt(before_offset) };
-        });
-  if (new Set(wanted.map(({ partition }) => partition)).size < wanted.length)
-    throw new MoldauError('INVALID_ARGUMENT', 'a partition is given twice: give each one once');
-  const ranges = await offsetRanges(admin, wanted, call);
-  const deletions = wanted.map((each, index) => {
-    const { earliest, latest } = present(ranges[index], 'the range');
-    const { before = latest, partition } = each;
-    if (before > latest)
+  const { client, admin, call } = scope;
+  const topic = present((await topicsForRecordDeletion(client, [name], call))[0], 'the described topic');
+  checkTopicId(topic, body.expected_topic_id);
+  const seeks = await planSeek(admin, undefined, wantedCuts(topic, body), call);
+  const deletions = seeks.map(({ partition, earliest, latest, target, to }) => {
+    if (body.partitions !== 'all' && target > latest)
       throw new MoldauError(
         'INVALID_ARGUMENT',
-        `partition ${partition} ends at offset ${latest}: give at most that, not ${before}`,
+        `partition ${partition} ends at offset ${latest}: give at most that, not ${target}`,
       );
-    const isGone = before < earliest;
-    return { topic: name, partition, earliest, before: isGone ? earliest : before };
+    return { topic: name, expectedTopicId: topic.topicId, partition, before: to, records: to - earliest };
   });
   if (body.validate_only !== true) await admin.deleteRecords(deletions, call);
   return {
-    data: deletions.map(({ partition, earliest, before }) => ({
+    topic_id: topic.topicId,
+    loss: recordLossText(deletions),
+    data: deletions.map(({ partition, before, records }) => ({
       partition_id: partition,
       earliest_offset: Number(before),
-      records_count: Number(before - earliest),
+      records_count: Number(records),
     })),
   };
+}
+
+function wantedCuts(
+  topic: TopicDescription,
+  { partitions, before_time_ms: timestamp }: DeleteRecordsRequest,
+): WantedSeek[] {
+  if (partitions === 'all') {
+    const to: SeekTarget = timestamp === undefined ? { kind: 'end', minus: 0n } : { kind: 'time', timestamp };
+    return topic.partitions.map(({ partition }) => ({ topic: topic.name, partition, to }));
+  }
+  if (timestamp !== undefined)
+    throw new MoldauError('INVALID_ARGUMENT', 'before_time_ms replaces the offsets: give "all" as the partitions');
+  if (new Set(partitions.map(({ partition_id }) => partition_id)).size < partitions.length)
+    throw new MoldauError('INVALID_ARGUMENT', 'a partition is given twice: give each one once');
+  return partitions.map(({ partition_id, before_offset }) => ({
+    topic: topic.name,
+    partition: partitionIn(topic, partition_id).partition,
+    to: { kind: 'offset', offset: BigInt(before_offset) },
+  }));
 }

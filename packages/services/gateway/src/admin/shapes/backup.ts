@@ -53,6 +53,7 @@ export const DeletedTopicData = z
     partitions_count: z.int(),
     size_bytes: Long,
     has_group_offsets: z.boolean().openapi({ description: 'An undelete under the old name brings them back.' }),
+    omissions: z.array(z.string()).openapi({ description: 'The records that an undelete is known not to bring back.' }),
   })
   .openapi('DeletedTopic');
 export type DeletedTopicData = z.infer<typeof DeletedTopicData>;

@@ -1,5 +1,5 @@
 import { z } from '@hono/zod-openapi';
-import { resource, validateOnly } from './resource.ts';
+import { expectedTopicId, resource, validateOnly } from './resource.ts';
 
 const ConfigSource = z.enum([
   'DYNAMIC_TOPIC_CONFIG',
@@ -17,6 +17,10 @@ export const ConfigData = z
     config_type: z.literal('BROKER').optional(),
     broker_id: z.int().optional(),
     topic_name: z.string().optional(),
+    topic_id: z
+      .string()
+      .optional()
+      .openapi({ description: 'Among the configs of one topic, if the caller may describe it.' }),
     name: z.string(),
     value: z.string().nullable(),
     is_default: z.boolean(),
@@ -39,8 +43,12 @@ export const AlterConfigsRequest = z
         name: z.string(),
         value: z.string().nullish(),
         operation: z.enum(['SET', 'DELETE']).nullish(),
+        expected_value: z.string().nullable().optional().openapi({
+          description: 'Answers 409 if the topic, broker or cluster itself sets another by now. null: it sets none.',
+        }),
       }),
     ),
+    ...expectedTopicId,
     ...validateOnly,
   })
   .openapi('AlterConfigsRequest');

@@ -1,6 +1,16 @@
 import { z } from '@hono/zod-openapi';
 import { checkUnixMs } from '../../app/parameters.ts';
-import { gaps, Link, Long, outcome, PartitionId, PartitionRef, resource, validateOnly } from './resource.ts';
+import {
+  expectedTopicId,
+  gaps,
+  Link,
+  Long,
+  outcome,
+  PartitionId,
+  PartitionRef,
+  resource,
+  validateOnly,
+} from './resource.ts';
 
 export const GroupState = z.enum([
   'UNKNOWN',
@@ -107,6 +117,15 @@ export const GroupDetail = GroupSummary.extend({
 }).openapi('ConsumerGroupDetail');
 export type GroupDetail = z.infer<typeof GroupDetail>;
 
+/** A partition with the state on which the change of its offset was planned. */
+const ExpectedOffset = PartitionRef.extend({
+  ...expectedTopicId,
+  expected_offset: Long.min(0).nullable().optional().openapi({
+    description: 'Answers 409 if the group has committed another by now. null: it has none.',
+  }),
+});
+export type ExpectedOffset = z.infer<typeof ExpectedOffset>;
+
 /** `POST ~/consumer-groups/{consumer_group_id}/offsets:reset` */
 export const ResetOffsetsRequest = z
   .strictObject({
@@ -117,7 +136,7 @@ export const ResetOffsetsRequest = z
       z.strictObject({ type: z.literal('OFFSET'), offset: Long.min(0) }),
       z.strictObject({ type: z.literal('SHIFT'), by: Long }),
       z.strictObject({ type: z.literal('GROUP'), consumer_group_id: z.string() }),
-      z.strictObject({ type: z.literal('OFFSETS'), offsets: z.array(PartitionRef.extend({ offset: Long.min(0) })) }),
+      z.strictObject({ type: z.literal('OFFSETS'), offsets: z.array(ExpectedOffset.extend({ offset: Long.min(0) })) }),
     ]),
     topics: z
       .array(z.strictObject({ topic_name: z.string(), partition_ids: z.array(PartitionId).optional() }))
@@ -129,12 +148,13 @@ export const ResetOffsetsRequest = z
   .openapi('ResetOffsetsRequest');
 export type ResetOffsetsRequest = z.infer<typeof ResetOffsetsRequest>;
 
-/** To apply exactly what a preview has shown, send its new offsets as `OFFSETS`. */
+/** To apply exactly what a preview has shown, send its new offsets as `OFFSETS`, with the state that it has shown. */
 export const ResetOffsetsResult = z
   .object({
     obstacle: z.string().nullable().openapi({ description: 'Why the reset would be rejected now.' }),
     data: z.array(
       PartitionRef.extend({
+        topic_id: z.string(),
         current_offset: Long.nullable(),
         new_offset: Long,
         earliest_offset: Long,
@@ -149,6 +169,6 @@ export type ResetOffsetsResult = z.infer<typeof ResetOffsetsResult>;
 
 /** `POST ~/consumer-groups/{consumer_group_id}/offsets:delete` returns `PartitionOutcomes`. */
 export const DeleteOffsetsRequest = z
-  .strictObject({ partitions: z.array(PartitionRef).min(1) })
+  .strictObject({ partitions: z.array(ExpectedOffset).min(1) })
   .openapi('DeleteOffsetsRequest');
 export type DeleteOffsetsRequest = z.infer<typeof DeleteOffsetsRequest>;

@@ -1,7 +1,15 @@
 import { z } from '@hono/zod-openapi';
-import { BrokerId, gaps, Long, outcome, PartitionId, PartitionRef, validateOnly } from './resource.ts';
+import { BrokerId, expectedTopicId, gaps, Long, outcome, PartitionId, PartitionRef, validateOnly } from './resource.ts';
 
 const Partitions = z.union([z.literal('all'), z.array(PartitionRef).min(1)]);
+
+/** A partition with the state on which its move was planned. */
+const ExpectedPartition = PartitionRef.extend({
+  ...expectedTopicId,
+  expected_replicas: z.array(BrokerId).optional().openapi({
+    description: 'Answers 409 if the partition has others by now. During a move, its target counts.',
+  }),
+});
 
 /** `POST ~/elections` returns `PartitionOutcomes`. */
 export const ElectionRequest = z
@@ -14,6 +22,7 @@ export type ElectionRequest = z.infer<typeof ElectionRequest>;
 
 /** `GET ~/reassignments` returns a `PartialList` of them. */
 export const ReassignmentProgress = PartitionRef.extend({
+  topic_id: z.string(),
   leader_id: z.int().nullable(),
   target_replicas: z.array(z.int()),
   adding_replicas: z.array(z.int()),
@@ -30,7 +39,7 @@ export const ReassignRequest = z
     plan: z.discriminatedUnion('type', [
       z.strictObject({
         type: z.literal('MOVES'),
-        moves: z.array(PartitionRef.extend({ replicas: z.array(BrokerId).min(1) })).min(1),
+        moves: z.array(ExpectedPartition.extend({ replicas: z.array(BrokerId).min(1) })).min(1),
       }),
       z.strictObject({
         type: z.literal('SPREAD'),
@@ -59,6 +68,7 @@ export const ReassignResult = z
   .object({
     data: z.array(
       PartitionRef.extend({
+        topic_id: z.string(),
         current_replicas: z.array(z.int()),
         target_replicas: z.array(z.int()),
         adding_replicas: z.array(z.int()),
@@ -67,11 +77,14 @@ export const ReassignResult = z
         ...outcome,
       }),
     ),
+    warnings: z.array(z.string()).openapi({ description: 'Which partitions are left with fewer copies.' }),
     ...gaps,
   })
   .openapi('ReassignResult');
 export type ReassignResult = z.infer<typeof ReassignResult>;
 
 /** `POST ~/reassignments:cancel` returns `PartitionOutcomes`. */
-export const CancelRequest = z.strictObject({ partitions: Partitions }).openapi('CancelReassignmentsRequest');
+export const CancelRequest = z
+  .strictObject({ partitions: z.union([z.literal('all'), z.array(ExpectedPartition).min(1)]) })
+  .openapi('CancelReassignmentsRequest');
 export type CancelRequest = z.infer<typeof CancelRequest>;

@@ -57,3 +57,7 @@ export type PartitionOutcomes = z.infer<typeof PartitionOutcomes>;
 export const validateOnly = {
   validate_only: z.boolean().optional().openapi({ description: 'Changes nothing, and answers as if it had.' }),
 };
+
+export const expectedTopicId = {
+  expected_topic_id: z.string().optional().openapi({ description: 'Answers 409 if the topic has another id by now.' }),
+};

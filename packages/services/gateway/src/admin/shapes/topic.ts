@@ -1,6 +1,7 @@
 import { z } from '@hono/zod-openapi';
+import { checkUnixMs } from '../../app/parameters.ts';
 import { Traffic } from './cluster.ts';
-import { BrokerId, gaps, Link, Long, PartitionId, resource, validateOnly } from './resource.ts';
+import { BrokerId, expectedTopicId, gaps, Link, Long, PartitionId, resource, validateOnly } from './resource.ts';
 
 /** `GET ~/topics`, `GET ~/topics/{topic_name}`; `DELETE` deletes the topic. */
 export const TopicData = z
@@ -35,7 +36,30 @@ export const CreateTopicRequest = z
 export type CreateTopicRequest = z.infer<typeof CreateTopicRequest>;
 
 /** `PATCH ~/topics/{topic_name}` */
-export const GrowTopicRequest = z.strictObject({ partitions_count: PartitionId }).openapi('GrowTopicRequest');
+export const GrowTopicRequest = z
+  .strictObject({ partitions_count: PartitionId, ...expectedTopicId })
+  .openapi('GrowTopicRequest');
+
+const Keeping = z.enum(['all', 'part', 'none', 'unknown']);
+
+/** `GET ~/topics/{topic_name}/deletion` */
+export const TopicDeletionData = z
+  .object({
+    topic_id: z.string(),
+    keeps: Keeping.openapi({ description: 'Which records an undelete could bring back.' }),
+    loss: z.string().openapi({ description: 'What is deleted.' }),
+    undoing: z.array(z.string()).openapi({ description: 'What can come back, and for how long.' }),
+  })
+  .openapi('TopicDeletion');
+export type TopicDeletionData = z.infer<typeof TopicDeletionData>;
+
+/** `DELETE ~/topics/{topic_name}` */
+export const DeleteTopicQuery = z.object({
+  ...expectedTopicId,
+  expected_keeps: Keeping.optional().openapi({
+    description: 'Answers 409 if an undelete would bring back less by now.',
+  }),
+});
 
 const partition = { ...resource, topic_name: z.string(), partition_id: z.int() };
 
@@ -68,6 +92,7 @@ const recordCounts = {
 export const TopicSummary = z
   .object({
     topic_name: z.string(),
+    topic_id: z.string(),
     is_internal: z.boolean(),
     is_plumbing: z.boolean().nullable().optional().openapi({
       description: 'It holds the state of the brokers, of a service or of a streams application. Only in the list.',
@@ -80,7 +105,9 @@ export const TopicSummary = z
     ...recordCounts,
     size_bytes: Long.nullable().openapi({ description: 'Of one replica of each partition.' }),
     bucket_bytes: Long.nullable().optional().openapi({ description: 'Of a tiered topic. Not in the list.' }),
-    undelete_ms: Long.nullable().optional().openapi({ description: 'Likewise: how long it is kept after a deletion.' }),
+    undelete_ms: Long.nullable()
+      .optional()
+      .openapi({ description: 'Likewise: how long its uploaded records are kept after a deletion.' }),
     cleanup_policy: z.string().nullable(),
     retention_ms: z.number().nullable(),
     key_index: z.string().nullable().openapi({ description: '`none`, `last` or `history`.' }),
@@ -118,15 +145,23 @@ export type TopicDetail = z.infer<typeof TopicDetail>;
 export const DeleteRecordsRequest = z
   .strictObject({
     partitions: z.union([
-      z.literal('all').openapi({ description: 'Empties the topic.' }),
+      z.literal('all').openapi({ description: 'Empties the topic, unless there is a time.' }),
       z.array(z.strictObject({ partition_id: PartitionId, before_offset: Long.min(0) })).min(1),
     ]),
+    before_time_ms: Long.min(0).superRefine(checkUnixMs).optional().openapi({
+      description: 'With `all`: each partition keeps its first record of this time or a later one, and all after it.',
+    }),
+    ...expectedTopicId,
     ...validateOnly,
   })
   .openapi('DeleteRecordsRequest');
 export type DeleteRecordsRequest = z.infer<typeof DeleteRecordsRequest>;
 
 export const DeletedRecords = z
-  .object({ data: z.array(z.object({ partition_id: z.int(), earliest_offset: Long, records_count: Long })) })
+  .object({
+    topic_id: z.string(),
+    loss: z.string().openapi({ description: 'What is lost, in words.' }),
+    data: z.array(z.object({ partition_id: z.int(), earliest_offset: Long, records_count: Long })),
+  })
   .openapi('DeletedRecords');
 export type DeletedRecords = z.infer<typeof DeletedRecords>;

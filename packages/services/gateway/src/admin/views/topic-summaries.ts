@@ -50,6 +50,7 @@ export async function summariseTopics(scope: AdminScope, name: string | undefine
     const policy = policies.get(topic.name);
     const summary = {
       topic_name: topic.name,
+      topic_id: topic.topicId,
       is_internal: isInternal(topic.name),
       ...(name === undefined && { is_plumbing: isPlumbing(topic.name) }),
       partitions_count: partitions.length,

@@ -37,8 +37,8 @@ export function addConfig(noun: CliCommand, type: ConfigTarget['type']): void {
     .runs(
       PREVIEWS,
       action(async (context, of, texts, flags) => {
-        const { settings } = await import('../../input/settings.ts');
-        return (await load()).changeConfig(context, of, settings(texts), flags);
+        const { uniqueSettings } = await import('../../input/settings.ts');
+        return (await load()).changeConfig(context, of, uniqueSettings(texts), flags);
       }),
     );
   const unset = config

@@ -1,4 +1,4 @@
-import { planSeek, type Seek, type SeekTarget, type WantedSeek } from '@moldau/admin-plans';
+import { commitsOf, planSeek, type Seek, type SeekTarget, type WantedSeek } from '@moldau/admin-plans';
 import { counted } from '@moldau/base';
 import type { Admin, GroupDescription, PartitionName, TopicDescription } from '@moldau/client';
 import { CliError, EXIT, usageError } from '../../cli-error.ts';
@@ -58,7 +58,7 @@ export async function seekGroup(context: Context, name: string, options: SeekOpt
   const missed = seeks.filter(({ target, to }) => to !== target).map(outOfRange);
   if (options.nearest === true) for (const { message } of missed) context.warn(message);
   const errors = options.nearest === true ? [] : missed;
-  const changes = moves.filter(({ from, to }) => from !== to);
+  const changes = commitsOf(seeks);
   const code = await context.show({ kind: 'GroupSeekList', items: moves, columns: MOVE, errors });
   if (group !== undefined && group.state !== 'Empty') throw rejection(group);
   if (changes.length === 0) {
@@ -73,8 +73,7 @@ export async function seekGroup(context: Context, name: string, options: SeekOpt
     `this moves group ${name} in ${counted(changes.length, 'partition')}. To undo it, seek to the offsets under FROM; only this output keeps them`,
   );
   try {
-    const offsets = changes.map(({ topic, partition, to }) => ({ topic, partition, offset: to }));
-    await admin.alterGroupOffsets(name, offsets, context.call);
+    await admin.alterGroupOffsets(name, changes, context.call);
     return code;
   } catch (error) {
     const partial = itemErrors(error);

@@ -5,6 +5,7 @@ import {
   copyOf,
   isMoving,
   type MoveConstraints,
+  moveRequestOf,
   partitionsByKey,
   planCancel,
   planMoves,
@@ -172,7 +173,7 @@ export async function cancelReassignments(
   const rejected = await alterAll(
     context,
     admin,
-    moves.map(({ topic, partition }) => ({ topic, partition })),
+    moves.map((move) => ({ ...moveRequestOf(move), replicas: undefined })),
   );
   context.note(`cancelled: ${counted(moves.length - rejected.size, 'partition')}`);
   return rejected.size > 0 ? EXIT.someFailed : EXIT.done;

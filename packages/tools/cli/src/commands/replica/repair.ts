@@ -30,7 +30,12 @@ export async function repairReplicas(
   const { brokers } = await admin.describeCluster(context.call);
   const wrong = wrongReplicas(before, inLeaderOrder(replicas, ranksOf(brokers, topics[0])), from);
   if (wrong.length === 0) return await finish(context, before);
-  const repairOf = (brokerId: number): ReplicaRepair => ({ ...partition, brokerId, sourceId: from });
+  const repairOf = (brokerId: number): ReplicaRepair => ({
+    ...partition,
+    brokerId,
+    sourceId: from,
+    expectedTopicId: topics[0]?.topicId,
+  });
   const options = { ...context.call, allowWritePause };
   // While a copy runs, the ISR is smaller than it will be for the later ones.
   const checked = before.unknown.some(({ isCopying }) => isCopying) ? wrong.slice(0, 1) : wrong;

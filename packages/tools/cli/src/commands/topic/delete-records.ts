@@ -1,5 +1,5 @@
-import { firstRecords, type RecordPlace } from '@moldau/admin-plans';
-import { counted } from '@moldau/base';
+import { firstRecords, type RecordPlace, recordLossText, topicsForRecordDeletion } from '@moldau/admin-plans';
+import type { TopicDescription } from '@moldau/client';
 import { usageError } from '../../cli-error.ts';
 import type { Context } from '../../context.ts';
 import type { InternalOptions } from '../../input/allow-internal.ts';
@@ -45,7 +45,7 @@ export async function deleteRecords(
   name: string | undefined,
   options: DeleteRecordsOptions,
 ): Promise<number> {
-  const places = await wantedPlaces(context, name, options);
+  const { topics, places } = await wantedPlaces(context, name, options);
   await checkNotOwned(
     context,
     'topic',
@@ -56,22 +56,20 @@ export async function deleteRecords(
   const items = await deletionsOf(context, places);
   const code = await context.show({ kind: 'RecordDeletionList', items, columns: DELETION });
   const going = items.filter(({ records }) => records > 0n);
+  const loss = recordLossText(going, periodOf(going));
   if (going.length === 0) {
-    context.note('there are no records to delete');
+    context.note(loss);
     return code;
   }
   if (context.options.dryRun === true) {
+    context.note(loss);
     context.note('nothing was deleted: --dry-run');
     return code;
   }
-  const records = going.reduce((sum, each) => sum + each.records, 0n);
-  const topics = [...new Set(going.map(({ topic }) => topic))].join(', ');
-  // Markers of transactions have offsets too.
-  const what = `up to ${counted(records, 'record')} of ${counted(going.length, 'partition')} of ${topics}`;
-  await context.confirm(
-    `this deletes ${what}${periodOf(going)}. This cannot be undone: only earlier restore points and forks keep these records`,
-  );
-  const deletions = going.map(({ topic, partition, newStartOffset: before }) => ({ topic, partition, before }));
+  await context.confirm(loss);
+  const deletions = going.map(({ topic, partition, newStartOffset: before }) => {
+    return { topic, partition, before, expectedTopicId: topics.find((each) => each.name === topic)?.topicId };
+  });
   await admin.deleteRecords(deletions, context.call);
   return code;
 }
@@ -81,19 +79,23 @@ async function wantedPlaces(
   context: Context,
   name: string | undefined,
   { before, partitions, file }: DeleteRecordsOptions,
-): Promise<readonly Place[]> {
-  if (file === undefined && name !== undefined && before !== undefined)
-    return await placesOf(context, [name], partitions, parseStartOffset(before, Date.now()));
+): Promise<{ readonly topics: readonly TopicDescription[]; readonly places: readonly Place[] }> {
+  const describe = async (names: readonly string[]) =>
+    topicsForRecordDeletion(await context.client(), names, context.call);
+  if (file === undefined && name !== undefined && before !== undefined) {
+    const start = parseStartOffset(before, Date.now());
+    return { topics: await describe([name]), places: await placesOf(context, [name], partitions, start) };
+  }
   if (file === undefined || (name ?? before ?? partitions) !== undefined)
     throw usageError('give a topic with --before, or only -f with a file of kafka-delete-records');
   const deletions = await readDeletions(context, file);
   const names = [...new Set(deletions.map(({ topic }) => topic))];
-  const topics = await (await context.admin()).describeTopics(names, context.call);
+  const topics = await describe(names);
   const wanted = deletions.flatMap((deletion) => {
     const start = parseStartOffset(deletion.offset < 0 ? 'end' : String(deletion.offset), 0);
     return partitionsOf(keyOf(deletion), topics).map((each) => ({ ...each, start }));
   });
-  return await placesAt(context, wanted);
+  return { topics, places: await placesAt(context, wanted) };
 }
 
 async function deletionsOf(context: Context, places: readonly Place[]): Promise<readonly Deletion[]> {

@@ -1,6 +1,6 @@
 // The deleted topics that the bucket keeps.
-import { bytesText, counted, durationText, printable } from '@moldau/base';
-import { type Admin, type DeletedTopic, MoldauError } from '@moldau/client';
+import { bytesText, counted, printable } from '@moldau/base';
+import type { DeletedTopic } from '@moldau/client';
 import { CliError, EXIT, explain, usageError } from '../../cli-error.ts';
 import type { Context } from '../../context.ts';
 import { prompt } from '../../input/prompt.ts';
@@ -79,48 +79,5 @@ export function notKept(name: string, id: string | undefined): CliError {
   return new CliError('UNKNOWN_TOPIC_OR_PARTITION', message, {
     exitCode: EXIT.someFailed,
     hint: 'moldau topic list --deleted',
-  });
-}
-
-/** Returns lines that say whether the deletion of these topics can be undone, and for how long. */
-export async function undoLines(context: Context, admin: Admin, names: readonly string[]): Promise<string[]> {
-  const keptMs = await keptTimes(context, admin, names);
-  const lines = Map.groupBy(names, (name) => undoText(keptMs.get(name)));
-  return [...lines].map(([text, some]) => `deleting ${some.join(', ')} ${text}`);
-}
-
-type Keeping = number | 'not tiered' | undefined;
-
-function undoText(keptMs: Keeping): string {
-  if (keptMs === undefined) return 'may be final: only a tiered topic is kept, for its undelete.retention.ms';
-  if (keptMs === 'not tiered') return 'cannot be undone: only tiered topics are kept';
-  const copies = 'Copies in restore points and forks stay until those are deleted';
-  if (keptMs === 0) return `cannot be undone: undelete.retention.ms is 0. ${copies}`;
-  return `can be undone with moldau topic undelete: the records are kept for ${durationText(keptMs)}. ${copies}`;
-}
-
-/** The configs list the time only if it is set. The storage always has it, but needs a right on the cluster and gRPC. */
-async function keptTimes(context: Context, admin: Admin, names: readonly string[]): Promise<Map<string, Keeping>> {
-  const targets = names.map((name) => ({ type: 'topic', name }) as const);
-  const times = new Map<string, Keeping>();
-  for (const { name, entries } of (await unlessRefused(admin.describeConfigs(targets, context.call))) ?? []) {
-    const value = (setting: string) => entries.find((entry) => entry.name === setting)?.value;
-    const keptMs = value('undelete.retention.ms');
-    if (value('remote.storage.enable') !== 'true') times.set(name, 'not tiered');
-    else if (keptMs) times.set(name, Number(keptMs));
-  }
-  const unknown = names.filter((name) => !times.has(name));
-  const storage = unknown.length === 0 ? undefined : await unlessRefused(admin.describeStorage(unknown, context.call));
-  if (storage === undefined) return times;
-  for (const name of unknown) times.set(name, 'not tiered');
-  for (const { name, undeleteMs } of storage.topics) times.set(name, undeleteMs);
-  return times;
-}
-
-/** A user who may delete a topic needs no other right for it. */
-function unlessRefused<T>(call: Promise<T>): Promise<T | undefined> {
-  return call.catch((error: unknown) => {
-    if (!(error instanceof MoldauError) || explain(error)?.exitCode === EXIT.interrupted) throw error;
-    return undefined;
   });
 }

@@ -2,7 +2,7 @@
 import type { MadeTopic } from '@moldau/client';
 import { CliError, EXIT, usageError } from '../../cli-error.ts';
 import type { Context } from '../../context.ts';
-import { settings } from '../../input/settings.ts';
+import { uniqueSettings } from '../../input/settings.ts';
 import { parseTime, parseTimeOfDay } from '../../input/time.ts';
 import type { Column } from '../../output/table.ts';
 import { instantText, timeText } from '../../output/time-text.ts';
@@ -36,7 +36,7 @@ interface UndeleteOptions {
 
 export async function forkTopic(context: Context, options: ForkOptions): Promise<number> {
   const { source, name = `${source}-fork`, at, point, store, replicationFactor, config = [] } = options;
-  const configs = Object.fromEntries(settings(config));
+  const configs = Object.fromEntries(uniqueSettings(config));
   const timeMs = at === undefined ? undefined : instantOf(context, at);
   const admin = await context.admin();
   if (context.options.dryRun === true) {
@@ -50,10 +50,11 @@ export async function forkTopic(context: Context, options: ForkOptions): Promise
 
 export async function undeleteTopic(context: Context, options: UndeleteOptions): Promise<number> {
   const { name, newName = name, id, config = [] } = options;
-  const configs = Object.fromEntries(settings(config));
+  const configs = Object.fromEntries(uniqueSettings(config));
   const chosen = await chooseDeleted(context, name, id);
   if (context.options.dryRun === true) {
     if (chosen === undefined) throw notKept(name, id);
+    for (const line of chosen.omissions) context.warn(line);
     const what = `this brings back ${name}, deleted ${timeText(chosen.deletedMs)}, as ${newName}`;
     return await preview(context, { name: newName, configs }, what);
   }

@@ -1,15 +1,15 @@
-import { counted, printable } from '@moldau/base';
+import { deletePlannedTopics, planTopicDeletion } from '@moldau/admin-plans';
+import { printable } from '@moldau/base';
 import type { Admin, TopicDescription } from '@moldau/client';
 import { idleTopicConfigs } from '@moldau/settings';
 import { EXIT } from '../../cli-error.ts';
 import { type Context, itemErrors, type PartialOutcome } from '../../context.ts';
 import type { InternalOptions } from '../../input/allow-internal.ts';
-import { settings } from '../../input/settings.ts';
+import { uniqueSettings } from '../../input/settings.ts';
 import type { JsonError } from '../../output/json.ts';
 import type { Column } from '../../output/table.ts';
 import { checkNotOwned } from '../../partitions/owned-state.ts';
 import { partitionOffsets } from '../../partitions/partition-offsets.ts';
-import { undoLines } from './deleted.ts';
 import { ignoredConfigs } from './ignored-configs.ts';
 
 export interface CreateOptions {
@@ -41,7 +41,7 @@ export async function createTopics(
   options: CreateOptions,
 ): Promise<number> {
   const { partitions, replicationFactor, config = [] } = options;
-  const configs = Object.fromEntries(settings(config));
+  const configs = Object.fromEntries(uniqueSettings(config));
   const admin = await context.admin();
   const wanted = names.map((name) => ({ name, partitions, replicationFactor, configs }));
   const validateOnly = context.options.dryRun ?? false;
@@ -171,40 +171,27 @@ export async function deleteTopics(
   const { topics, errors } = await describeEach(context, admin, names);
   const found = topics.map(({ name }) => name);
   if (found.length === 0) return await context.show({ kind, items: [], columns: [NAME], errors });
-  const what = `this deletes ${found.join(', ')} and all their records (${await amountIn(context, admin, topics)})`;
+  const plan = await planTopicDeletion(admin, topics, context.call);
   const isAsked = context.options.yes !== true && context.options.dryRun !== true;
-  for (const line of await undoLines(context, admin, found)) {
+  for (const line of plan.undoing) {
     // It belongs to the question, which -q does not hide.
     if (isAsked) context.io.stderr.write(`${printable(line)}\n`);
     else context.note(line);
   }
   if (context.options.dryRun === true) {
-    context.note(`${what}: --dry-run, nothing was deleted`);
+    context.note(`${plan.loss}: --dry-run, nothing was deleted`);
     return await context.show({ kind, items: [], columns: [NAME], errors });
   }
   const typed = { text: String(found.length), what: 'the number of topics' };
-  await context.confirm(what, found.length > 1 ? typed : undefined);
+  await context.confirm(plan.loss, found.length > 1 ? typed : undefined);
   try {
-    await admin.deleteTopics(found, context.call);
+    await deletePlannedTopics(admin, plan.topics, context.call);
     return await context.show({ kind, items: found.map((name) => ({ name })), columns: [NAME], errors });
   } catch (error) {
     const partial = partialOf(error);
     const items = partial.done.map((name) => ({ name }));
     return await context.show({ kind, items, columns: [NAME], errors: [...errors, ...partial.errors] });
   }
-}
-
-/** Number of partitions and records, for the confirmation. */
-async function amountIn(context: Context, admin: Admin, topics: readonly TopicDescription[]): Promise<string> {
-  const partitions = topics.reduce((sum, topic) => sum + topic.partitions.length, 0);
-  const usages = await admin.describeTopicUsage(
-    topics.map(({ name }) => name),
-    { ...context.call, withRecords: true },
-  );
-  const counts = usages.flatMap((usage) => usage.partitions.flatMap(({ records }) => records ?? []));
-  if (counts.length < partitions) return `${counted(partitions, 'partition')}; the number of records is unknown`;
-  const records = counts.reduce((sum, { count }) => sum + count, 0n);
-  return `${counted(partitions, 'partition')}, ${counts.every(({ isExact }) => isExact) ? '' : 'up to '}${counted(records, 'record')}`;
 }
 
 /**

@@ -18,6 +18,7 @@ const EXPLANATIONS: Partial<Record<ErrorCode, string>> = {
     'the commit is too large, or the group or its broker has no room for more offsets: delete unused groups or offsets',
   GROUP_AUTHORIZATION_FAILED: 'this client lacks a permission on the group: ask an administrator for an ACL',
   TOPIC_AUTHORIZATION_FAILED: 'this client lacks a permission on a topic of the group: ask an administrator for an ACL',
+  CONFLICT: 'its offset or the topic has changed since this was planned: look at it again, and decide anew',
   GROUP_ID_NOT_FOUND: 'there is no such group',
   NON_EMPTY_GROUP: 'it has members: stop its consumers first',
   GROUP_SUBSCRIBED_TO_TOPIC: 'its members read this topic',

@@ -1,4 +1,4 @@
-import { alterMoves, planFactor, setMoveRate, targetOf } from '@moldau/admin-plans';
+import { alterMoves, moveRequestOf, planFactor, setMoveRate, targetOf } from '@moldau/admin-plans';
 import type { Admin } from '@moldau/client';
 import { CliError, EXIT } from '../../../cli-error.ts';
 import type { Context } from '../../../context.ts';
@@ -25,8 +25,7 @@ export async function factorSteps(
       const current = await admin.describeTopics([topic.name], call);
       const moves = current.flatMap((each) => planFactor(brokers, each, { factor, start }));
       if (rate !== undefined && moves.some(({ adding }) => adding.length > 0)) await setMoveRate(admin, rate, call);
-      const requests = moves.map(({ partition, to }) => ({ topic: topic.name, partition, replicas: to }));
-      await alterMoves(admin, requests, call, (_, error) => {
+      await alterMoves(admin, moves.map(moveRequestOf), call, (_, error) => {
         throw error;
       });
     };
