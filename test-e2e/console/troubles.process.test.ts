@@ -4,7 +4,7 @@ import path from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { sampled } from '../support/tier.ts';
 import { accessibilityFaults, browserOfFile, overflowOnPhone } from './browser.ts';
-import { DESKTOP, PHONE } from './chromium.ts';
+import { PHONE } from './chromium.ts';
 import { addSmallDisk } from './pictures/small-disk.ts';
 import {
   CURABLE,
@@ -46,7 +46,7 @@ test.for([...sampled([...new Set([FAILED_CONNECTOR, ...CURABLE])], 1), DEAD_BROK
       expect([await accessibilityFaults(page), await overflowOnPhone(page)]).toEqual([[], 0]);
     }
     if (trouble === DEAD_BROKER) {
-      await page.setViewportSize(DESKTOP);
+      await page.setViewportSize({ width: 1280, height: 850 });
       const brokers = page.getByRole('region', { name: 'Brokers' });
       await brokers.getByText('Broker down').waitFor();
       expect(await brokers.evaluate((table) => table.scrollWidth - table.clientWidth)).toBe(0);

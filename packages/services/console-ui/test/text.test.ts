@@ -82,8 +82,8 @@ describe('forms', () => {
     [() => wholeOf('Offset', ''), 'Offset: write a whole number'],
     [() => amountOf('Limit', '1e3'), 'Limit: write a number'],
     [() => settingsOf('Configs', 'a=1\nb'), 'Configs: write line 2 as name=value.'],
-    [() => parseConfig('[]'), 'Write the settings as a JSON object'],
-    [() => parseConfig('{"a":[]}'), 'The value of a must be'],
-    [() => parseConfig('{'), 'The settings are not JSON'],
+    [() => parseConfig('[]'), 'write a JSON object'],
+    [() => parseConfig('{"a":[]}'), 'the value of a must be'],
+    [() => parseConfig('{'), 'this is not JSON'],
   ])('rejection %# says what to write', (read, message) => expect(read).toThrow(message));
 });

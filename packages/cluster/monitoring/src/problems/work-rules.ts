@@ -73,7 +73,7 @@ export function stoppedWorkProblems(facts: WorkFacts): ClusterProblem[] {
       problemOf('task-waiting', {
         subject,
         isWarning: false,
-        summary: `${title} stands still, because a topic is missing`,
+        summary: `${title} is waiting for a topic that does not exist`,
         cause: `the topic ${missingTopics[0]} was deleted, or never created`,
         nextStep: `undelete or create the topic, or stop the ${kind}`,
         topics: missingTopics.slice(0, 1).map((topic) => ({ topic, partitions: [] })),

@@ -105,9 +105,10 @@ function quorumOf(
 ): Quorum {
   // The description of a quorum without an active controller is old.
   const isCurrent = leaderId >= 0 && problems?.every(({ kind }) => kind !== 'no-active-controller') === true;
-  const stateOfMember = ({ nodeId, lastContactMs }: QuorumMember): Quorum['members'][number]['state'] => {
+  const stateOfMember = ({ nodeId, logEndOffset }: QuorumMember): Quorum['members'][number]['state'] => {
     if (problems?.some(({ kind, node_ids }) => kind === 'voter-silent' && node_ids.includes(nodeId))) return 'SILENT';
-    return isCurrent && (nodeId === leaderId || lastContactMs >= 0) ? 'ACTIVE' : 'UNKNOWN';
+    // A new leader knows no offset of a member that has not answered it yet.
+    return isCurrent && (nodeId === leaderId || logEndOffset > 0n) ? 'ACTIVE' : 'UNKNOWN';
   };
   const member = (each: QuorumMember, role: 'VOTER' | 'OBSERVER'): Quorum['members'][number] => ({
     node_id: each.nodeId,
