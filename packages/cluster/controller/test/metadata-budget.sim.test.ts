@@ -75,7 +75,7 @@ async function opened({ brokerHeapBytes = 0 } = {}) {
     limit: (count: number) => {
       const alterations = Array.from({ length: count }, (_, at) => ({
         entity: [{ type: 'user', name: `${at}`.padEnd(255, 'x') }],
-        changes: [{ key: 'producer_byte_rate', value: 1 }],
+        changes: [{ key: 'producer_byte_rate', value: 1, expectedValue: undefined }],
       }));
       return outcome(channel.call(ControllerService.alterClientQuotas, { alterations, validateOnly: false }, options));
     },

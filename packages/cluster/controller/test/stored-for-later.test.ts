@@ -33,12 +33,12 @@ describe('client quotas', () => {
     changes: Readonly<Record<string, number | undefined>>,
   ): QuotaAlteration => ({
     entity: Object.entries(entity).map(([type, name]) => ({ type, name: name ?? undefined })),
-    changes: Object.entries(changes).map(([key, value]) => ({ key, value })),
+    changes: Object.entries(changes).map(([key, value]) => ({ key, value, expectedValue: undefined })),
   });
 
   test('of several changes of one quota, the last one counts, also if it restores the old value', () => {
     const before = alter(cluster(), [alteration({ user: 'a' }, { producer_byte_rate: 1 })]).image;
-    const changes = [2, 1].map((value) => ({ key: 'producer_byte_rate', value }));
+    const changes = [2, 1].map((value) => ({ key: 'producer_byte_rate', value, expectedValue: undefined }));
     expect(alter(before, [{ ...alteration({ user: 'a' }, {}), changes }])).toMatchObject({
       codes: ['ok'],
       records: [],
@@ -155,6 +155,8 @@ describe('SCRAM credentials', () => {
   test.each<[string, Partial<AlterScramCredentialsRequest>, Readonly<Record<string, string>>]>([
     ['one', { upsertions: [upsertion('a')] }, { a: 'ok' }],
     ['both mechanisms', { upsertions: [upsertion('a'), upsertion('a', { mechanism: 'sha-512' })] }, { a: 'ok' }],
+    ['a new one', { upsertions: [upsertion('a')], expectedExists: false }, { a: 'ok' }],
+    ['a deleted one', { upsertions: [upsertion('a')], expectedExists: true }, { a: 'CONFLICT' }],
     ['no user', { upsertions: [upsertion('')] }, { '': 'UNACCEPTABLE_CREDENTIAL' }],
     ['too few iterations', { upsertions: [upsertion('a', { iterations: 4095 })] }, { a: 'UNACCEPTABLE_CREDENTIAL' }],
     ['too many iterations', { upsertions: [upsertion('a', { iterations: 16_385 })] }, { a: 'UNACCEPTABLE_CREDENTIAL' }],

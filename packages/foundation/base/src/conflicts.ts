@@ -32,6 +32,19 @@ export function offsetConflict(partition: string, states: States<number>): strin
   return conflictOf(`the offset in ${partition}`, 'it is', states, (offset) => (offset < 0 ? 'none' : String(offset)));
 }
 
+/** 0: the quota is not set. */
+export function quotaConflict(quota: string, states: States<number>): string | undefined {
+  return conflictOf(`the quota ${quota}`, 'it is', states, (value) => (value === 0 ? 'unset' : String(value)));
+}
+
+/** The states say whether the user exists. */
+export function userConflict(name: string, { expected, present }: States<boolean>): string | undefined {
+  if (expected === undefined || expected === present) return undefined;
+  return present
+    ? `user ${name} exists already, and keeps its password`
+    : conflictText(`user ${name}`, 'it was deleted');
+}
+
 /** Returns the message of a CONFLICT. */
 export function conflictText(subject: string, difference: string): string {
   return `${subject} has changed since this was planned: ${difference}. Look at it again, and decide anew`;

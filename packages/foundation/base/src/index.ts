@@ -24,7 +24,15 @@ export { chunkedUtf8Encoder, utf8Decode, utf8DecodeLossy, utf8Encode } from './b
 export { ByteWriter, varlongSize } from './bytes/writer.ts';
 export { canonicalIp, peerHost } from './canonical-ip.ts';
 export { parseByteRate, unitExamples, withoutUnit } from './config-units.ts';
-export { configConflict, conflictText, offsetConflict, replicasConflict, topicConflict } from './conflicts.ts';
+export {
+  configConflict,
+  conflictText,
+  offsetConflict,
+  quotaConflict,
+  replicasConflict,
+  topicConflict,
+  userConflict,
+} from './conflicts.ts';
 export { CONNECTION_LIMITS, ConnectionCount, type ConnectionLimits } from './connection-limit.ts';
 export * from './decimal.ts';
 export { DAY_MS, HOUR_MS, parseDurationMs } from './duration.ts';

@@ -10,6 +10,7 @@ export {
   zoneFindings,
 } from './findings.ts';
 export { type FirstRecord, firstRecords, type RecordPlace } from './first-records.ts';
+export { deleteGroup, offsetsVersionOf } from './group-deletion.ts';
 export { type ClusterLoads, measureLoads, ratesSince } from './measure-loads.ts';
 export {
   type BalancePlan,
@@ -34,7 +35,17 @@ export { offsetRanges } from './offset-ranges.ts';
 export { ranksOf, unpreferredPartitions } from './preferred-leaders.ts';
 export { deleteQueue, planQueueDeletion } from './queue-deletion.ts';
 export { planQueuePurge, purgeQueue } from './queue-purge.ts';
-export { findQueue, findSchedules, jobRefusal, noQueue, noSchedule, topicOfQueue, topicsOf } from './queues.ts';
+export type { QueueState } from './queue-state.ts';
+export {
+  changedSchedule,
+  findQueue,
+  findSchedules,
+  jobRefusal,
+  noQueue,
+  noSchedule,
+  topicOfQueue,
+  topicsOf,
+} from './queues.ts';
 export { recordLossText, topicsForRecordDeletion } from './record-deletion.ts';
 export { type Copy, type CopySize, copyOf, sumOf, withSizes } from './replica-sizes.ts';
 export { commitsOf, planSeek, type Seek, type SeekTarget, type WantedSeek } from './seek-plan.ts';

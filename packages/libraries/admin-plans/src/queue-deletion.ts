@@ -2,6 +2,7 @@ import { counted, topicNameProblem } from '@moldau/base';
 import { type Admin, type Client, MoldauError } from '@moldau/client';
 import { checkScheduleTopic, unlessError } from '@moldau/client/parts';
 import { type Call, unlessRejected } from './call.ts';
+import { checkNoNewJobs, type QueueState, stateOfQueue } from './queue-state.ts';
 import { findQueue, topicsOf } from './queues.ts';
 
 /** What the deletion of a queue removes and leaves. */
@@ -13,12 +14,23 @@ interface QueueDeletion {
   readonly unfinishedJobs: number | null;
   /** It is deleted; null if the queue has none. */
   readonly scheduleTopic: string | null;
+  readonly state: QueueState;
   /** Sentences for whoever confirms the deletion. */
   readonly effects: readonly string[];
 }
 
-/** Changes nothing. @throws MoldauError, with NON_EMPTY_GROUP while the queue has workers */
-export async function planQueueDeletion(client: Client, name: string, call: Call): Promise<QueueDeletion> {
+/**
+ * Changes nothing.
+ *
+ * @param expected the state of an earlier plan
+ * @throws MoldauError NON_EMPTY_GROUP while the queue has workers; CONFLICT
+ */
+export async function planQueueDeletion(
+  client: Client,
+  name: string,
+  call: Call,
+  expected?: QueueState,
+): Promise<QueueDeletion> {
   const queue = await findQueue(client.admin(), name, call);
   if (queue.partitions.some(({ counts }) => (counts?.workers ?? 0) > 0))
     throw new MoldauError('NON_EMPTY_GROUP', `queue ${name} has workers: stop them first`);
@@ -29,8 +41,9 @@ export async function planQueueDeletion(client: Client, name: string, call: Call
     const message = `a consumer group has the id of queue ${name}, and the brokers would delete it instead: remove it first with moldau group delete ${name}`;
     throw new MoldauError('INVALID_REQUEST', message);
   }
-  const [{ counts }, topics] = [queue, topicsOf(queue)];
-  const unfinishedJobs = counts === undefined ? null : counts.waiting + counts.delayed + counts.running;
+  const state = await stateOfQueue(client.admin(), queue, call);
+  if (expected !== undefined) checkNoNewJobs(name, { expected, present: state });
+  const [unfinishedJobs, topics] = [state.jobs, topicsOf(queue)];
   const effects = [
     `${unfinishedJobs === null ? 'An unknown number of unfinished jobs' : counted(unfinishedJobs, 'unfinished job')} will not run.`,
     scheduleTopic !== null && `Its schedules go with the topic ${scheduleTopic}.`,
@@ -38,7 +51,7 @@ export async function planQueueDeletion(client: Client, name: string, call: Call
     isDeclared &&
       'A program that declares the queue again gets only the records that follow the deletion, and none of its stored limits.',
   ].filter((effect) => effect !== false);
-  return { queue: name, topics, unfinishedJobs, scheduleTopic, effects };
+  return { queue: name, topics, unfinishedJobs, scheduleTopic, state, effects };
 }
 
 /**
@@ -49,7 +62,7 @@ export async function planQueueDeletion(client: Client, name: string, call: Call
  */
 export async function deleteQueue(
   admin: Admin,
-  { queue, scheduleTopic }: QueueDeletion,
+  { queue, scheduleTopic }: Omit<QueueDeletion, 'state'>,
   call: Call,
 ): Promise<{ readonly code: string; readonly message: string } | null> {
   await admin.deleteGroup(queue, call);

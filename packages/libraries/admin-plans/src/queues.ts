@@ -1,4 +1,5 @@
 /** Finds the parts of a queue by its name. The brokers accept any name, so a mistyped one must be caught here. */
+import { conflictText } from '@moldau/base';
 import {
   type Admin,
   type Client,
@@ -67,4 +68,8 @@ export function noQueue(name: string): MoldauError {
 
 export function noSchedule({ queue, name }: Readonly<Record<'queue' | 'name', string>>): MoldauError {
   return new MoldauError('RESOURCE_NOT_FOUND', `queue ${queue} has no schedule ${name}: check its name`);
+}
+
+export function changedSchedule(name: string): MoldauError {
+  return new MoldauError('CONFLICT', conflictText(`schedule ${name}`, 'it has other times or another job'));
 }

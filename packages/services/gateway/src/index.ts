@@ -7,6 +7,7 @@ export { queueConfigs } from './admin/views/queue-summaries.ts';
 export { plumbingTopics } from './admin/views/topic-configs.ts';
 export { hasRecord, jobIdOfLetter, type Letter, Letters } from './dead-letters/letters.ts';
 export {
+  checkMayDiscard,
   type Destination,
   discard,
   type LetterSender,

@@ -124,3 +124,81 @@ describe('internal state', () => {
     await expect.poll(() => moldau('topic delete reports -y'), PATIENT).toMatchObject({ code: 0 });
   });
 });
+
+describe('a change names its state', () => {
+  test('creating a user replaces no password, also if two do it at once', async () => {
+    const create = (password: string) => ask('PUT', '/users/bob', { password, expected_exists: false });
+    expect((await Promise.all([create('one'), create('two')])).map(({ status }) => status).sort()).toEqual([200, 409]);
+    expect(await create('three')).toMatchObject(refusal(409, 'user bob exists already'));
+    expect(await ask('PUT', '/users/gone', { password: 'x', expected_exists: true })).toMatchObject({ status: 409 });
+  });
+
+  test('a quota takes units, and is not replaced unseen', async () => {
+    const entity = [{ type: 'user', name: 'bob' }];
+    const set = (producer_byte_rate: string) =>
+      ask('POST', '/quotas:alter', {
+        entity,
+        values: { producer_byte_rate },
+        expected_values: { producer_byte_rate: null },
+      });
+    expect(await set('2.5')).toMatchObject(refusal(400, 'such as 10MiB or 800000'));
+    expect((await Promise.all([set('10MiB'), set('20MiB')])).map(({ status }) => status).sort()).toEqual([204, 409]);
+    expect(await set('1MiB')).toMatchObject(refusal(409, 'now, not unset'));
+    expect((await moldau('quota set --user bob producer_byte_rate=1MiB')).err).toMatch(
+      /old producer_byte_rate is \d{8}/,
+    );
+  });
+
+  test('a group that has read on since it was shown is not deleted', async () => {
+    await cluster.createTopic('read', { partitions: 1 });
+    const commit = (offset: bigint) => admin.alterGroupOffsets('reader', [{ topic: 'read', partition: 0, offset }]);
+    const deletion = async () =>
+      `/consumer-groups/reader?expected_offsets_version=${(await ask('GET', '/consumer-groups/reader/summary')).json.offsets_version}`;
+    await commit(0n);
+    const outdated = await deletion();
+    await commit(1n);
+    expect(await ask('DELETE', outdated)).toMatchObject(refusal(409, 'other offsets'));
+    expect(await ask('DELETE', await deletion())).toMatchObject({ status: 204 });
+  });
+
+  test('jobs that were sent after a preview outlive the purge, and stop the deletion', async () => {
+    const queue = client.queue(defineQueue('late', { value, partitions: 1 }));
+    await queue.send('shown', { id: 'shown' });
+    const { state: expected_state } = (await ask('POST', '/queues/late/purge', { validate_only: true })).json;
+    await queue.send('unseen', { id: 'unseen' });
+    expect(await ask('POST', '/queues/late/delete', { expected_state })).toMatchObject(
+      refusal(409, '2 unfinished jobs'),
+    );
+    expect(await ask('POST', '/queues/late/purge', { expected_state })).toMatchObject({ status: 200 });
+    expect((await queue.jobs()).jobs).toMatchObject([{ id: 'unseen' }]);
+    const ofOtherTopic = { job_id: '@0:1', expected_topic_id: 'AAAAAAAAAAAAAAAAAAAAAg' };
+    expect(await ask('POST', '/queues/late/jobs:cancel', ofOtherTopic)).toMatchObject({ status: 409 });
+
+    await queue.schedules.set('tick', { every: '1d', value: 'a' });
+    const [{ version }] = (await ask('GET', '/queues/late/schedules')).json.data;
+    await queue.schedules.set('tick', { every: '1d', value: 'b' });
+    const removal = { schedule_name: 'tick', expected_version: version };
+    expect(await ask('POST', '/queues/late/schedules:remove', removal)).toMatchObject(refusal(409, 'another job'));
+  });
+});
+
+test('dead letters: one is discarded once, and is not sent back with the others', async () => {
+  const letters = await failedQueue('bills', ['a', 'b', 'c']);
+  const request = { ...range(1, 2), expected_topic_id: (await ask('GET', letters)).json.topic_id };
+  expect(await ask('POST', `${letters}:discard`, { ...request, expected_topic_id: 'other' })).toMatchObject({
+    status: 409,
+  });
+  for (const discarded_count of [1, 0])
+    expect((await ask('POST', `${letters}:discard`, request)).json).toEqual({ discarded_count });
+  expect((await ask('POST', `${letters}:resend`, range(0, 3))).json).toMatchObject({ sent_count: 2 });
+});
+
+test('run now: the job is due since that request, not since it was sent', async () => {
+  const queue = client.queue(defineQueue('later', { value, partitions: 1 }));
+  await queue.send('job', { id: 'a', delay: '1d' });
+  await cluster.clock.advance(3_600_000);
+  await queue.runNow('a');
+  const [job] = (await queue.jobs()).jobs;
+  expect((job?.dueMs ?? 0) - (job?.timestamp ?? 0)).toBeGreaterThanOrEqual(3_600_000);
+  expect((await queue.counts()).oldestSeconds).toBeLessThan(600);
+});

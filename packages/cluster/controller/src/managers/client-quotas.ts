@@ -1,4 +1,4 @@
-import { INT32_MAX, isIpAddress, RequestError } from '@moldau/base';
+import { INT32_MAX, isIpAddress, quotaConflict, RequestError } from '@moldau/base';
 import { type ClusterImage, type QuotaEntity, quotaEntityKey, quotaEntityOf } from '@moldau/metadata';
 import type {
   AlterClientQuotasRequest,
@@ -74,6 +74,9 @@ function quotaRecords(image: ClusterImage, { entity: parts, changes }: QuotaAlte
   for (const change of changes) {
     const problem = changeProblem(keys, change);
     if (problem !== undefined) throw new RequestError('INVALID_REQUEST', problem);
+    const { key, value: wanted = 0, expectedValue: expected } = change;
+    const conflict = quotaConflict(key, { expected, present: now?.get(key) ?? 0, wanted });
+    if (conflict !== undefined) throw new RequestError('CONFLICT', conflict);
     values.set(change.key, change.value);
   }
   return [...values].flatMap(([key, value]): MetadataRecord[] => {

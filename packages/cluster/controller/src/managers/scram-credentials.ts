@@ -1,4 +1,12 @@
-import { assert, type Crypto, RequestError, SCRAM_ITERATIONS_MAX, SCRAM_ITERATIONS_MIN, scramKeys } from '@moldau/base';
+import {
+  assert,
+  type Crypto,
+  RequestError,
+  SCRAM_ITERATIONS_MAX,
+  SCRAM_ITERATIONS_MIN,
+  scramKeys,
+  userConflict,
+} from '@moldau/base';
 import { allowsDeclaredUsers, type ClusterImage, type ScramCredential, scramKey } from '@moldau/metadata';
 import type {
   AlterScramCredentialsRequest,
@@ -24,7 +32,7 @@ const CREDENTIALS_MAX = 10_000;
 /** Applies or rejects all changes of one user together. */
 export function alterScramCredentials(
   image: ClusterImage,
-  { deletions, upsertions, needsPlaceholders }: AlterScramCredentialsRequest,
+  { deletions, upsertions, needsPlaceholders, expectedExists }: AlterScramCredentialsRequest,
   crypto: Crypto,
 ): Decision<AlterScramCredentialsResponse> {
   const items = [...deletions, ...upsertions];
@@ -47,6 +55,9 @@ export function alterScramCredentials(
   let count = image.credentials.size;
   for (const upsertion of upsertions) {
     judge(upsertion, () => {
+      const present = credentialsOf(image, upsertion.user).length > 0;
+      const conflict = userConflict(upsertion.user, { expected: expectedExists, present });
+      if (conflict !== undefined) throw new RequestError('CONFLICT', conflict);
       checkHashing(upsertion.iterations, { salt: upsertion.salt, 'salted password': upsertion.saltedPassword });
       if ((upsertion.declaredBy?.length ?? 0) > NAME_LENGTH_MAX)
         throw new RequestError('INVALID_REQUEST', `The name of the cluster file is longer than ${NAME_LENGTH_MAX}.`);

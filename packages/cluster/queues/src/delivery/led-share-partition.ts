@@ -321,7 +321,9 @@ export class LedSharePartition implements PartitionReader, TurnTask {
     );
     const expired = action === 'expire' ? this.#reader.expired(offset) : undefined;
     if (expired !== undefined) return { outcome: 'changed', mayHaveStarted: mayBeDelivered(expired, deliveredUntilMs) };
-    return alterJob(state, { offset, action, deliveredUntilMs });
+    const altered = alterJob(state, { offset, action, deliveredUntilMs });
+    if (action === 'run' && altered.outcome === 'changed') state.noteRequest(offset, shareNow(this.#context).wallMs);
+    return altered;
   }
 
   /** @throws RequestError */

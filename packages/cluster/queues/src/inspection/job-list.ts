@@ -203,7 +203,8 @@ export class JobList {
     const isHeld = this.#noteKey(record, known);
     if (!this.#isWanted(state)) return;
     // The timestamp is of the sender's clock, which may be ahead.
-    const dueMs = Math.ceil(state === 'delayed' ? timeMs : Math.min(Math.max(timeMs, timestampMs), this.#wallMs));
+    const sinceMs = this.#of.state.dueSince(offset, timeMs, this.#wallMs);
+    const dueMs = Math.ceil(state === 'delayed' ? timeMs : Math.min(Math.max(sinceMs, timestampMs), this.#wallMs));
     const headers = record.headers.map(({ name, value }) => ({ name, value: this.#copy(value) }));
     for (const { name } of headers) this.#bytes += HEADER_BYTES + name.length;
     const [key, value] = [this.#copy(record.key), this.#copy(record.value?.subarray(0, VALUE_BYTES_MAX))];

@@ -146,6 +146,9 @@ export interface UncountedRecords {
 /** What a user can do with a job that waits: end it without a dead letter, as cancelled or as expired, or make it due now. */
 export type JobAction = 'cancel' | 'expire' | 'run';
 
+/** Far more than the jobs that are run by hand while no worker takes them. */
+const REQUESTS_NOTED_MAX = 1_000;
+
 type RunFilter = (run: Run<RecordState>) => boolean;
 
 export class SharePartition {
@@ -165,6 +168,8 @@ export class SharePartition {
   #deleted: number;
   #expired: number;
   #order: KeyOrder | undefined;
+  /** When users last asked to run jobs now, in Unix ms, the oldest first. The stored state has no such time. */
+  readonly #requestedMs = new Map<Offset, number>();
 
   /** Restores the stored state. @param onLocks told how many records a member has acquired, or lost if it is negative */
   constructor(
@@ -371,12 +376,29 @@ export class SharePartition {
     return { runs: this.#runs, unstoredChange: this.#storedChange + 1 };
   }
 
+  /** Notes since when a job is due that a user has asked to run now. */
+  noteRequest(offset: Offset, wallMs: number): void {
+    const [oldest] = this.#requestedMs.set(offset, wallMs).keys();
+    if (this.#requestedMs.size > REQUESTS_NOTED_MAX && oldest !== undefined) this.#requestedMs.delete(oldest);
+  }
+
+  /** Returns the time of the request for a job that was run by one, if this leader knows it; otherwise `dueMs`. */
+  dueSince(offset: Offset, dueMs: number, wallMs: number): number {
+    return dueMs === DUE_BY_REQUEST ? Math.min(this.#requestedMs.get(offset) ?? dueMs, wallMs) : dueMs;
+  }
+
   /** Adds the records that wait or are delayed to the tally. Returns those that cannot be told apart without reading. */
   count(tally: QueueTally): UncountedRecords[] {
     const uncounted: UncountedRecords[] = [];
     for (const { first, end, state } of this.#runs.within()) {
       const { kind, dueMs, passedMs, waitingCount, waiting, listed } = state;
-      if (kind === 'available') tally.add(first, end - first, dueMs, Number.isFinite(passedMs) ? passedMs : 0);
+      if (kind === 'available')
+        tally.add(
+          first,
+          end - first,
+          this.dueSince(first, dueMs, tally.wallMs),
+          Number.isFinite(passedMs) ? passedMs : 0,
+        );
       else if (kind === 'unread') uncounted.push({ first, end, dueMsMin: 0, count: end - first });
       else if (waiting !== undefined) tally.addEach(waiting);
       else if (kind === 'delayed' && dueMs > tally.wallMs) tally.add(first, waitingCount, dueMs);

@@ -3890,16 +3890,20 @@ export interface QuotaChange {
   readonly key: string;
   /** Absent: removes the quota. */
   readonly value: number | undefined;
+  /** The value on which the change was planned; 0 for none. With another it is rejected with CONFLICT. Absent: any. */
+  readonly expectedValue: number | undefined;
 }
 export const QuotaChange: MessageCodec<QuotaChange> = messageCodec<QuotaChange>({
-  empty: () => ({ key: '', value: undefined }),
+  empty: () => ({ key: '', value: undefined, expectedValue: undefined }),
   write(w, m) {
     if (m.key !== '') w.uint32(10).string(m.key);
     if (m.value !== undefined) w.uint32(17).double(m.value);
+    if (m.expectedValue !== undefined) w.uint32(25).double(m.expectedValue);
   },
   read(r, end) {
     let key: string = '';
     let value: number | undefined = undefined;
+    let expectedValue: number | undefined = undefined;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -3909,11 +3913,14 @@ export const QuotaChange: MessageCodec<QuotaChange> = messageCodec<QuotaChange>(
         case 17:
           value = r.double();
           break;
+        case 25:
+          expectedValue = r.double();
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { key, value };
+    return { key, value, expectedValue };
   },
 });
 
@@ -4079,18 +4086,22 @@ export interface AlterScramCredentialsRequest {
   readonly upsertions: readonly ScramUpsertion[];
   /** Set by a broker with allow.everyone.if.no.acl.found: a resource whose last ACL goes with its user gets a placeholder. */
   readonly needsPlaceholders: boolean | undefined;
+  /** Whether the users of the upsertions exist. One of whom that is not true is rejected with CONFLICT. Absent: either. */
+  readonly expectedExists: boolean | undefined;
 }
 export const AlterScramCredentialsRequest: MessageCodec<AlterScramCredentialsRequest> = messageCodec<AlterScramCredentialsRequest>({
-  empty: () => ({ deletions: [], upsertions: [], needsPlaceholders: undefined }),
+  empty: () => ({ deletions: [], upsertions: [], needsPlaceholders: undefined, expectedExists: undefined }),
   write(w, m) {
     for (const item of m.deletions) writeNested(w, 10, RemoveScramCredentialRecord, item);
     for (const item of m.upsertions) writeNested(w, 18, ScramUpsertion, item);
     if (m.needsPlaceholders !== undefined) w.uint32(24).bool(m.needsPlaceholders);
+    if (m.expectedExists !== undefined) w.uint32(32).bool(m.expectedExists);
   },
   read(r, end) {
     const deletions: RemoveScramCredentialRecord[] = [];
     const upsertions: ScramUpsertion[] = [];
     let needsPlaceholders: boolean | undefined = undefined;
+    let expectedExists: boolean | undefined = undefined;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -4103,11 +4114,14 @@ export const AlterScramCredentialsRequest: MessageCodec<AlterScramCredentialsReq
         case 24:
           needsPlaceholders = r.bool();
           break;
+        case 32:
+          expectedExists = r.bool();
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { deletions, upsertions, needsPlaceholders };
+    return { deletions, upsertions, needsPlaceholders, expectedExists };
   },
 });
 

@@ -128,7 +128,7 @@ import type { EventFilter, EventPage } from './monitoring/timeline-types.ts';
 import { describeStorage, describeTopicUsage, describeTraffic } from './monitoring/usage-admin.ts';
 import type { ClusterTraffic, StorageDescription, TopicUsage } from './monitoring/usage-types.ts';
 import { alterJob, describeJob, JOB_FILTER_OPTIONS, listJobs, purgeQueue } from './queues/job-admin.ts';
-import type { JobChange, JobFate, JobFilter, JobName, JobPage } from './queues/job-types.ts';
+import type { JobChange, JobFate, JobFilter, JobName, JobPage, PurgedJobs } from './queues/job-types.ts';
 import { describeQueues } from './queues/queue-admin.ts';
 import { DECLARATION_OPTIONS, declarationOf, declareQueue, storedQueues } from './queues/queue-declarations.ts';
 import { setPaused } from './queues/queue-pause.ts';
@@ -941,7 +941,7 @@ export class Admin {
    *
    * @throws MoldauError as {@link cancelJob} does
    */
-  async purgeQueue(queue: Pick<JobName, 'group' | 'topic'>, options: AdminOptions = {}): Promise<void> {
+  async purgeQueue(queue: PurgedJobs, options: AdminOptions = {}): Promise<void> {
     checkObject('queue', queue);
     this.#checkChange('purgeQueue', options, CALL_OPTIONS);
     await purgeQueue(this.#source, queue, callOptions(options));

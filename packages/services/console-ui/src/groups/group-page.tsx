@@ -96,7 +96,7 @@ function offsetsOf({ lag, lag_records }: GroupDetail): string | undefined {
 function Actions({ group }: { readonly group: GroupDetail }) {
   const { consumer_group_id: name, partitions, members } = group;
   const remove = async (): Promise<string> => {
-    await send('DELETE', groupPath(name));
+    await send('DELETE', `${groupPath(name)}&expected_offsets_version=${group.offsets_version}`);
     navigate('#/groups');
     return `Deleted the group ${name}.`;
   };

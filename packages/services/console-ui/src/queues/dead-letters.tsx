@@ -1,10 +1,12 @@
 import type { DeadLetter, DeadLetterList, QueueSummary } from '@moldau/gateway';
+import { send } from '../api/request.ts';
 import { onTopic } from '../api/rights.ts';
 import { placeText, SEARCH_DEFAULTS, searchLink } from '../api/search-query.ts';
 import { topicLink } from '../api/topic-paths.ts';
 import { useGet } from '../api/use-load.ts';
 import { Badge } from '../parts/badge.tsx';
 import { Card } from '../parts/card.tsx';
+import { ConfirmButton } from '../parts/confirm-button.tsx';
 import { ChangeButton } from '../parts/dialog.tsx';
 import { Name } from '../parts/name.tsx';
 import { Empty, Loaded } from '../parts/states.tsx';
@@ -54,6 +56,13 @@ function LettersTable({
   const dialog = (letter?: DeadLetter) => (close: () => void) => (
     <SendBack queue={queue} list={list} letter={letter} onClose={close} />
   );
+  const needs = onTopic('DELETE', topic);
+  const discard = async ({ partition_id, offset }: DeadLetter): Promise<string> => {
+    const ranges = [{ partition_id, start_offset: offset, end_offset: offset + 1 }];
+    const path = queuePath(queue.queue_id, '/dead-letters:discard');
+    const result = await send<{ discarded_count: number }>('POST', path, { ranges, expected_topic_id: list.topic_id });
+    return result.discarded_count === 0 ? 'The job was sent back or discarded before.' : 'Discarded the job.';
+  };
   return (
     <Table
       title="Dead letters"
@@ -66,7 +75,7 @@ function LettersTable({
             <Name href={topicLink(topic)}>{topic}</Name>
           </p>
           {canSend && (!isWhole || list.data.some((letter) => letter.has_record)) && (
-            <ChangeButton needs={onTopic('DELETE', topic)} dialog={dialog()}>
+            <ChangeButton needs={needs} dialog={dialog()}>
               Send all back
             </ChangeButton>
           )}
@@ -74,7 +83,7 @@ function LettersTable({
       }
       empty={
         isWhole ? (
-          <Empty title="No dead letters">Failed jobs stay here until they are sent back.</Empty>
+          <Empty title="No dead letters">Failed jobs stay here until they are sent back or discarded.</Empty>
         ) : (
           <Empty title="None among the newest records of the topic" />
         )
@@ -108,20 +117,34 @@ function LettersTable({
           value: (letter) => letter.timestamp,
           cell: ({ timestamp }) => <Ago timeMs={timestamp} />,
         },
-        canSend && {
+        {
           title: 'Actions',
           kind: 'actions',
-          cell: (letter) =>
-            letter.has_record && (
-              <ChangeButton
-                needs={onTopic('DELETE', topic)}
+          cell: (letter) => (
+            <>
+              {canSend && letter.has_record && (
+                <ChangeButton
+                  needs={needs}
+                  look="quiet"
+                  label={`Send back ${placeText(letter)}`}
+                  dialog={dialog(letter)}
+                >
+                  Send back
+                </ChangeButton>
+              )}
+              <ConfirmButton
+                needs={needs}
                 look="quiet"
-                label={`Send back ${placeText(letter)}`}
-                dialog={dialog(letter)}
+                danger
+                text="Discard"
+                label={`Discard ${placeText(letter)}`}
+                question={`Discard ${letter.job_id === null ? 'this job' : `the job ${letter.job_id}`}?`}
+                onConfirm={() => discard(letter)}
               >
-                Send back
-              </ChangeButton>
-            ),
+                Its dead letter is deleted, and it never runs. This cannot be undone.
+              </ConfirmButton>
+            </>
+          ),
         },
       ]}
     />

@@ -25,6 +25,7 @@ const STATES = ['all', 'waiting', 'delayed', 'running'].map((state) => [state, f
 interface Change {
   readonly verb: 'cancel' | 'run';
   readonly job: Job;
+  readonly topicId: string | undefined;
 }
 
 const COLUMNS: readonly Column<Job>[] = [
@@ -65,7 +66,9 @@ export function Jobs({ queue, topics }: { readonly queue: QueueSummary; readonly
   const load = useGet<JobList>(queuePath(queue.queue_id, '/jobs', query));
   const next = load.data?.next ?? null;
   const isPaged = next !== null || cursors.length > 0;
-  const actions = useMay(onGroup('READ', queue.queue_id)) && actionsColumn(setChange);
+  const actions =
+    useMay(onGroup('READ', queue.queue_id)) &&
+    actionsColumn((chosen) => setChange({ ...chosen, topicId: load.data?.topic_id }));
   return (
     <>
       <div class="row apart job-controls">
@@ -116,7 +119,7 @@ export function Jobs({ queue, topics }: { readonly queue: QueueSummary; readonly
   );
 }
 
-function actionsColumn(open: (change: Change) => void): Column<Job> {
+function actionsColumn(open: (change: Omit<Change, 'topicId'>) => void): Column<Job> {
   return {
     title: 'Actions',
     kind: 'actions',
@@ -140,13 +143,18 @@ function actionsColumn(open: (change: Change) => void): Column<Job> {
 function ChangeJob({
   verb,
   job,
+  topicId,
   queue,
   onClose,
 }: Change & { readonly queue: QueueSummary; readonly onClose: () => void }) {
   const isCancel = verb === 'cancel';
   const submit = async (): Promise<string> => {
     // Several jobs can have one id, and the audit log should not get a part of a record.
-    const body = { topic_name: job.topic_name, job_id: `@${job.partition_id}:${job.offset}` };
+    const body = {
+      topic_name: job.topic_name,
+      job_id: `@${job.partition_id}:${job.offset}`,
+      expected_topic_id: topicId,
+    };
     const { may_have_started } = await send<JobResult>('POST', queuePath(queue.queue_id, `/jobs:${verb}`), body);
     return `The job ${job.job_id} is ${isCancel ? 'cancelled' : 'due now'}.${may_have_started ? ' A worker may have started it before.' : ''}`;
   };

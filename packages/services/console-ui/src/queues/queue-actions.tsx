@@ -70,10 +70,10 @@ function RemovalDialog({
   readonly onClose: () => void;
 }) {
   const path = queuePath(name, `/${verb.toLowerCase()}`);
-  const ask = (validate_only: boolean) => send<QueueDeletion | QueuePurge>('POST', path, { validate_only });
-  const plan = useLoad(path, () => ask(true), 0);
+  const ask = (body: object) => send<QueueDeletion | QueuePurge>('POST', path, body);
+  const plan = useLoad(path, () => ask({ validate_only: true }), 0);
   const remove = async (): Promise<string> => {
-    const result = await ask(false);
+    const result = await ask({ expected_state: plan.data?.state });
     if ('error' in result && result.error !== null) throw new Error(result.error.message);
     if (verb === 'Delete') navigate('#/queues');
     return `${verb}d the queue ${name}.`;

@@ -56,7 +56,7 @@ export function Schedules({ queue }: { readonly queue: string }) {
               value: (row) => row.next_tick_ms,
               cell: ({ next_tick_ms }) => (next_tick_ms === null ? NONE : <Due timeMs={next_tick_ms} />),
             },
-            { title: 'Actions', kind: 'actions', cell: (row) => <Actions queue={queue} name={row.schedule_name} /> },
+            { title: 'Actions', kind: 'actions', cell: (row) => <Actions queue={queue} schedule={row} /> },
           ]}
         />
       )}
@@ -64,13 +64,15 @@ export function Schedules({ queue }: { readonly queue: string }) {
   );
 }
 
-function Actions({ queue, name }: { readonly queue: string; readonly name: string }) {
+function Actions({ queue, schedule }: { readonly queue: string; readonly schedule: Schedule }) {
+  const name = schedule.schedule_name;
+  const body = { schedule_name: name, expected_version: schedule.version };
   const run = async (): Promise<string> => {
-    const { job_id } = await send<ScheduledJob>('POST', queuePath(queue, '/schedules:run'), { schedule_name: name });
+    const { job_id } = await send<ScheduledJob>('POST', queuePath(queue, '/schedules:run'), body);
     return `Sent the job ${job_id}.`;
   };
   const remove = async (): Promise<string> => {
-    await send('POST', queuePath(queue, '/schedules:remove'), { schedule_name: name });
+    await send('POST', queuePath(queue, '/schedules:remove'), body);
     return `Removed the schedule ${name}.`;
   };
   return (

@@ -33,6 +33,7 @@ export function SendBack({ queue, list, letter, onClose }: SendBackProps) {
       queuePath(queue.queue_id, '/dead-letters:resend'),
       {
         ranges,
+        expected_topic_id: list.topic_id,
       },
     );
     const sent = `Sent ${pluralize(sent_count, 'job')} back${is_transactional ? '' : ', without a transaction'}.`;

@@ -72,7 +72,7 @@ export function QuotasPage() {
             needs={onCluster('ALTER_CONFIGS')}
             look="primary"
             icon="plus"
-            dialog={(close) => <EditQuotas onClose={close} />}
+            dialog={(close) => <EditQuotas all={load.data?.data} onClose={close} />}
           >
             Set quotas
           </ChangeButton>
@@ -157,7 +157,7 @@ function Actions({ quota }: { readonly quota: QuotaData }) {
         text="Remove"
         label={`Remove ${describe(entity)}`}
         question={`Remove the quotas of ${describe(entity)}?`}
-        onConfirm={() => alter({ entity, values })}
+        onConfirm={() => alter({ entity, values, expected_values: quota.values })}
       >
         The next more general quota then applies. Without one, these clients have no limit.
       </ConfirmButton>
@@ -165,13 +165,22 @@ function Actions({ quota }: { readonly quota: QuotaData }) {
   );
 }
 
-function EditQuotas({ quota, onClose }: { readonly quota?: QuotaData; readonly onClose: () => void }) {
+interface EditQuotasProps {
+  /** Those that are edited; undefined if the user names the entity. */
+  readonly quota?: QuotaData;
+  /** The quotas that a named entity may have already. */
+  readonly all?: readonly QuotaData[] | undefined;
+  readonly onClose: () => void;
+}
+
+function EditQuotas({ quota, all = [], onClose }: EditQuotasProps) {
   const [scope, setScope] = useState<Scope>('User');
   const [names, setNames] = useState<Partial<Record<EntityType, string>>>({});
   const [texts, setTexts] = useState(
     Object.fromEntries(QUOTAS.map(({ name }) => [name, String(quota?.values[name] ?? '')])),
   );
   const entity = quota?.entity ?? SCOPES[scope].map((type) => ({ type, name: names[type] || null }));
+  const old = (quota ?? all.find((each) => JSON.stringify(each.entity) === JSON.stringify(entity)))?.values ?? {};
   const offered = QUOTAS.filter(({ forIp }) => forIp === entity.some(({ type }) => type === 'ip'));
   const save = (): Promise<string> => {
     const changes = offered.flatMap(({ name }): (readonly [string, string | null])[] => {
@@ -180,7 +189,8 @@ function EditQuotas({ quota, onClose }: { readonly quota?: QuotaData; readonly o
       return quota?.values[name] === undefined ? [] : [[name, null] as const];
     });
     if (changes.length === 0) throw new Error('Give at least one limit.');
-    return alter({ entity, values: Object.fromEntries(changes) });
+    const expected_values = Object.fromEntries(changes.map(([name]) => [name, old[name] ?? null]));
+    return alter({ entity, values: Object.fromEntries(changes), expected_values });
   };
   return (
     <FormDialog
@@ -204,12 +214,13 @@ function EditQuotas({ quota, onClose }: { readonly quota?: QuotaData; readonly o
         </div>
       )}
       <div class="fields pairs">
-        {offered.map(({ name, title, unit }) => (
+        {offered.map(({ name, title, unit, format }) => (
           <TextField
             key={name}
             label={title}
-            hint={`In ${unit}.`}
-            placeholder="Not set"
+            name={name}
+            hint={`In ${unit}.${old[name] === undefined ? '' : ` It is now ${format(old[name])}.`}`}
+            placeholder={quota === undefined && old[name] !== undefined ? 'Unchanged' : 'Not set'}
             value={texts[name] ?? ''}
             onChange={(text) => setTexts({ ...texts, [name]: text })}
           />

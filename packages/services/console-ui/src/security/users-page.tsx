@@ -19,13 +19,12 @@ import { TeamMembers } from './team-members.tsx';
 export function UsersPage() {
   const load = useGet<ResourceList<UserData>>(`${CLUSTER}/users`);
   const mayChange = useMay();
-  const names = load.data?.data.map(({ user_name }) => user_name);
   return (
     <Page
       title="Users"
       actions={
-        names && (
-          <ChangeButton look="primary" icon="plus" dialog={(close) => <SetPassword taken={names} onClose={close} />}>
+        load.data && (
+          <ChangeButton look="primary" icon="plus" dialog={(close) => <SetPassword onClose={close} />}>
             Create user
           </ChangeButton>
         )
@@ -99,22 +98,16 @@ function Actions({ name }: { readonly name: string }) {
 interface SetPasswordProps {
   /** The user whose password is set; undefined for a new user. */
   readonly user?: string;
-  /**
-   * The names of existing users. A new user cannot have one, because the request would replace that user's password.
-   */
-  readonly taken?: readonly string[];
   readonly onClose: () => void;
 }
 
-function SetPassword({ user, taken = [], onClose }: SetPasswordProps) {
+function SetPassword({ user, onClose }: SetPasswordProps) {
   const [name, setName] = useState(user ?? '');
   const [password, setPassword] = useState('');
   const [repeated, setRepeated] = useState('');
   const save = async (): Promise<string> => {
-    if (taken.includes(name))
-      throw new Error('This user exists. Choose another name, or set its password in the list.');
     if (password !== repeated) throw new Error('The two passwords differ. Type them again.');
-    await send('PUT', userPath(name), { password } satisfies SetPasswordRequest);
+    await send('PUT', userPath(name), { password, expected_exists: user !== undefined } satisfies SetPasswordRequest);
     return user === undefined ? `Created the user ${name}.` : `Set the password of ${name}.`;
   };
   return (

@@ -1,3 +1,4 @@
+import type { Call } from '@moldau/admin-plans';
 import type { AbortSignalLike } from '@moldau/base';
 import { type Client, MoldauError, type OffsetAndMetadata, type Producer, type ProducerRecord } from '@moldau/client';
 import { abortable, groupCommitter, partsOf } from '@moldau/client/parts';
@@ -143,6 +144,16 @@ export function resend(
       `the letter at offset ${offset} of partition ${partition} is for none of the topics ${[...partitionCounts.keys()].join(', ')}: use moldau dead-letter resend`,
     );
   });
+}
+
+/**
+ * Deletes nothing. It keeps a caller without the right from marking letters, which the next run would delete.
+ *
+ * @throws MoldauError
+ */
+export async function checkMayDiscard(client: Client, places: readonly Place[], call: Call): Promise<void> {
+  const starts = places.map(({ topic, partition, first }) => ({ topic, partition, before: first }));
+  await client.admin().deleteRecords(starts, { ...call, waitForBucket: false });
 }
 
 /** Marks letters as discarded in steps, and yields the number of each step when it is stored. @throws MoldauError */

@@ -266,6 +266,10 @@ describe.each(['grpc', 'kafka'] as const)('admin routes over %s', (protocol) => 
       is_plumbing: true,
     });
     const { ranges } = await api.get(`/queues/${id}/dead-letters`);
+    const none = [{ partition_id: 0, start_offset: 0, end_offset: 0 }];
+    expect(await api.ok('POST', `/queues/${id}/dead-letters:discard`, { ranges: none })).toEqual({
+      discarded_count: 0,
+    });
     const { json } = await api.ask('POST', `/queues/${id}/dead-letters:resend`, { ranges });
     expect(json).toMatchObject(protocol === 'grpc' ? { sent_count: 1 } : { error_code: 501 });
     // Jobs that are hours old still wait, and would become a problem of the cluster in a later test.

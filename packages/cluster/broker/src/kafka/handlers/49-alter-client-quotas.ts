@@ -30,7 +30,11 @@ function toController({ entries, validateOnly }: Request): AlterClientQuotasRequ
     validateOnly,
     alterations: entries.map(({ entity, ops }) => ({
       entity: entity.map(({ entityType, entityName }) => ({ type: entityType, name: entityName ?? undefined })),
-      changes: ops.map(({ key, value, remove }) => ({ key, value: remove ? undefined : value })),
+      changes: ops.map(({ key, value, remove }) => ({
+        key,
+        value: remove ? undefined : value,
+        expectedValue: undefined,
+      })),
     })),
   });
 }

@@ -32,6 +32,7 @@ export function alterUserScramCredentialsHandler(context: KafkaContext): KafkaHa
 function toController({ deletions, upsertions }: Request): AlterScramCredentialsRequest {
   return {
     needsPlaceholders: undefined,
+    expectedExists: undefined,
     deletions: deletions.map(({ name, mechanism }) => ({ user: name, mechanism: scramMechanism(mechanism) })),
     upsertions: upsertions.map(({ name, mechanism, iterations, salt, saltedPassword }) => {
       return ScramUpsertion.create({

@@ -410,7 +410,10 @@ export const GRPC_PROBES: readonly Probe[] = [
     ({ world }) =>
       world.call(ApiService.alterClientQuotas, {
         alterations: [
-          { entity: [{ type: 'user', name: 'bob' }], changes: [{ key: 'producer_byte_rate', value: 1000 }] },
+          {
+            entity: [{ type: 'user', name: 'bob' }],
+            changes: [{ key: 'producer_byte_rate', value: 1000, expectedValue: undefined }],
+          },
         ],
       }),
   ],

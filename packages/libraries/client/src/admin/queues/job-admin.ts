@@ -17,7 +17,8 @@ import { formOfJobId, searchJobs } from '../../core/cluster/job-ids.ts';
 import { askLeaders } from '../../core/cluster/leader-calls.ts';
 import { LATEST, listOffsets } from '../../core/cluster/list-offsets.ts';
 import { recordBytesMax } from '../../core/records/record.ts';
-import type { JobChange, JobFate, JobFilter, JobName, JobPage, ListedJob } from './job-types.ts';
+import { checkTopics } from '../calls/expected-state.ts';
+import type { JobChange, JobFate, JobFilter, JobName, JobPage, ListedJob, PurgedJobs } from './job-types.ts';
 
 export const JOB_FILTER_OPTIONS: KnownOptions<keyof JobFilter> = {
   names: { group: true, topic: true, state: true, limit: true, after: true },
@@ -58,13 +59,14 @@ export async function listJobs(source: ClientParts, filter: JobFilter, options: 
 /** Changes all jobs that have the id. */
 export async function alterJob(
   source: ClientParts,
-  { group, topic, id }: JobName,
+  { group, topic, id, expectedTopicId }: JobName,
   change: 'cancel' | 'run',
   options: CallOptions,
 ): Promise<JobChange> {
   for (const [name, given] of Object.entries({ group, topic, id })) checkText(name, given);
   const remaining = countDown(source, options);
-  const { topicId } = await source.metadata.awaitTopic(topic, options);
+  await checkTopics(source, [{ topic, expectedTopicId }], options);
+  const topicId = expectedTopicId || (await source.metadata.awaitTopic(topic, options)).topicId;
   const requestId = randomUuid(source.ports.random);
   const responses: AlterJobResponse[] = [];
   for (const { partition, offset } of await findJob(source, { topic, group, id }, remaining())) {
@@ -160,15 +162,17 @@ function knownState<State extends string>(state: State | 'unspecified'): State {
 /** Cancels the jobs that the topic has now, and that no worker has. */
 export async function purgeQueue(
   source: ClientParts,
-  { group, topic }: Pick<JobName, 'group' | 'topic'>,
+  { group, topic, expectedTopicId, before }: PurgedJobs,
   options: CallOptions,
 ): Promise<void> {
   for (const [name, given] of Object.entries({ group, topic })) checkText(name, given);
   const remaining = countDown(source, options);
-  const { topicId, partitionCount: length } = await source.metadata.awaitTopic(topic, options);
+  await checkTopics(source, [{ topic, expectedTopicId }], options);
+  const { topicId: presentId, partitionCount: length } = await source.metadata.awaitTopic(topic, options);
+  const topicId = expectedTopicId || presentId;
   const queries = Array.from({ length }, (_, partition) => ({ topic, partition, timestamp: LATEST }));
-  const ends = await listOffsets(source, queries, remaining());
-  const purges = ends.map(async ({ offset: endOffset }, partition) => {
+  const ends = before?.map(Number) ?? (await listOffsets(source, queries, remaining())).map(({ offset }) => offset);
+  const purges = ends.map(async (endOffset, partition) => {
     let fromOffset = 0;
     do {
       const request = { groupId: group, topicId, partition, fromOffset, endOffset };

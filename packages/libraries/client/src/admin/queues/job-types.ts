@@ -51,6 +51,14 @@ export interface JobName {
   readonly topic: string;
   /** Its id, or `@PARTITION:OFFSET`. */
   readonly id: string;
+  /** If the topic has another id, a change of the job fails with CONFLICT. */
+  readonly expectedTopicId?: string | undefined;
+}
+
+/** The jobs that a purge cancels. */
+export interface PurgedJobs extends Omit<JobName, 'id'> {
+  /** For each partition, the offset from which the jobs stay. Default: the end offsets at the call. */
+  readonly before?: readonly bigint[] | undefined;
 }
 
 /** What has become of a job. */

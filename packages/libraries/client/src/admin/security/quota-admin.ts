@@ -1,4 +1,4 @@
-import { kindOf } from '@moldau/base';
+import { kindOf, quotaConflict } from '@moldau/base';
 import {
   ApiService,
   type DescribedQuotas,
@@ -38,12 +38,29 @@ export async function alterQuotas(
 ): Promise<void> {
   checkList('changes', changes);
   const alterations = changes.map((change, index) => wireAlteration(`changes[${index}]`, change));
+  for (const alteration of alterations) await checkExpected(source, alteration, options);
   const request = { alterations, validateOnly: options.validateOnly ?? false, guard: options[MIRROR_GUARD] };
   const { outcomes } = await changeCluster(source, ApiService.alterClientQuotas, request, options);
   throwRejected(
     changes.map((_, index) => ({ name: `changes[${index}]`, topic: undefined })),
     outcomes,
   );
+}
+
+/** The controller compares again as it acts, but Kafka's and that of 0.3.0 cannot. @throws MoldauError CONFLICT */
+async function checkExpected(
+  source: ClientParts,
+  { entity, changes }: WireAlteration,
+  options: AdminOptions,
+): Promise<void> {
+  if (changes.every(({ expectedValue }) => expectedValue === undefined)) return;
+  const request = { filters: wireQuotaFilters(quotaEntityOf(entity)), strict: true };
+  const [stored] = (await askAnyBroker(source, ApiService.describeClientQuotas, request, options)).entries;
+  for (const { key, value: wanted = 0, expectedValue: expected } of changes) {
+    const present = stored?.values.find((each) => each.key === key)?.value ?? 0;
+    const conflict = quotaConflict(key, { expected, present, wanted });
+    if (conflict !== undefined) throw new MoldauError('CONFLICT', conflict);
+  }
 }
 
 /** @throws MoldauError INVALID_ARGUMENT */
@@ -54,11 +71,13 @@ function wireQuotaFilters(filter: QuotaEntity): QuotaFilter[] {
 }
 
 /** @throws MoldauError INVALID_ARGUMENT */
-function wireAlteration(name: string, { entity, values }: QuotaAlteration): WireAlteration {
+function wireAlteration(name: string, { entity, values, expectedValues = {} }: QuotaAlteration): WireAlteration {
+  const expected = new Map(Object.entries(expectedValues).map(([key, value]) => [key, value === null ? 0 : value]));
   checkObject(`${name}.values`, values);
   const given = Object.entries<unknown>(values).filter(([, value]) => value !== undefined);
   const changes = given.map(([key, value]) => {
-    if (value === null || typeof value === 'number') return { key, value: value ?? undefined };
+    if (value === null || typeof value === 'number')
+      return { key, value: value ?? undefined, expectedValue: expected.get(key) };
     throw new MoldauError('INVALID_ARGUMENT', `${name}.values.${key} must be a number or null, not ${kindOf(value)}`);
   });
   return { entity: quotaEntityParts(`${name}.entity`, entity), changes };

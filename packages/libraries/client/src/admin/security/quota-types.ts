@@ -26,4 +26,6 @@ export interface QuotaAlteration {
   readonly entity: QuotaEntity;
   /** `null` removes a quota. Those that are not named stay. */
   readonly values: Readonly<Partial<Record<QuotaName, number | null>>>;
+  /** The values on which the change was planned; null for none. If a changed quota has another, the call fails with CONFLICT. */
+  readonly expectedValues?: Readonly<Partial<Record<QuotaName, number | null>>> | undefined;
 }

@@ -3,6 +3,7 @@ import {
   type KnownOptions,
   SCRAM_ITERATIONS_MAX,
   SCRAM_ITERATIONS_MIN,
+  userConflict,
   userSlip,
   utf8Encode,
 } from '@moldau/base';
@@ -25,7 +26,7 @@ import { throwRejected } from '../calls/item-outcomes.ts';
 import { refuseSlip } from './new-names.ts';
 
 const PASSWORD_OPTIONS: KnownOptions<keyof NewPassword> = {
-  names: { name: true, password: true, mechanisms: true, iterations: true },
+  names: { name: true, password: true, mechanisms: true, iterations: true, expectedExists: true },
 };
 
 /** A user with a password. */
@@ -42,6 +43,8 @@ export interface NewPassword {
   readonly mechanisms?: readonly ScramMechanismName[] | undefined;
   /** 4,096 to 16,384. Default: those that the user has, and 4,096 for a new user. */
   readonly iterations?: number | undefined;
+  /** false only creates the user, and true only replaces a password. Otherwise the call fails with CONFLICT. Default: both. */
+  readonly expectedExists?: boolean | undefined;
 }
 
 const HASHES = ['sha-256', 'sha-512'] as const;
@@ -72,6 +75,8 @@ export async function setPassword(
     ({ outcome }) => !isUnknownUser(outcome),
   );
   throwRejectedUsers(found);
+  const conflict = userConflict(user.name, { expected: user.expectedExists, present: found.length > 0 });
+  if (conflict !== undefined) throw new MoldauError('CONFLICT', conflict);
   if (found.length === 0) refuseSlip(userSlip(user.name));
   const change = await passwordChange(source.ports, user, found[0]?.credentials ?? [], declaredBy);
   throwRejectedUsers((await changeCluster(source, ApiService.alterScramCredentials, change, options)).outcomes);
@@ -87,7 +92,7 @@ export async function deleteUsers(source: ClientParts, names: readonly string[],
   const { outcomes } = await changeCluster(
     source,
     ApiService.alterScramCredentials,
-    { deletions, upsertions: [], needsPlaceholders: undefined },
+    { deletions, upsertions: [], needsPlaceholders: undefined, expectedExists: undefined },
     options,
   );
   throwRejectedUsers([...outcomes, ...users.filter(({ credentials }) => credentials.length === 0)]);
@@ -151,7 +156,7 @@ function checkNewPassword(user: NewPassword): void {
  */
 async function passwordChange(
   ports: ClientPorts,
-  { name: user, password, mechanisms, iterations: wanted }: NewPassword,
+  { name: user, password, mechanisms, iterations: wanted, expectedExists }: NewPassword,
   before: readonly ScramCredentialInfo[],
   declaredBy: string | undefined,
 ): Promise<AlterScramCredentialsRequest> {
@@ -170,6 +175,7 @@ async function passwordChange(
   });
   return {
     needsPlaceholders: undefined,
+    expectedExists,
     upsertions: await Promise.all(upsertions),
     deletions: old.filter((hash) => !hashes.includes(hash)).map((mechanism) => ({ user, mechanism })),
   };

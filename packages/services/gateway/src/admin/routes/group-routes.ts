@@ -1,4 +1,5 @@
 import { z } from '@hono/zod-openapi';
+import { deleteGroup, offsetsVersionOf } from '@moldau/admin-plans';
 import type { GroupDescription, GroupMemberDescription, PartitionName } from '@moldau/client';
 import { flag } from '../../app/parameters.ts';
 import type { Route } from '../../app/route.ts';
@@ -71,11 +72,17 @@ export function groupRoutes(): Route[] {
         path: GROUP,
         id: 'deleteConsumerGroup',
         summary: 'Delete a group without members, with its offsets',
-        query: InternalQuery,
+        query: InternalQuery.extend({
+          expected_offsets_version: z
+            .string()
+            .optional()
+            .openapi({ description: 'The `offsets_version` of its summary.' }),
+        }),
       },
       async (request) => {
         await checkNotOwned(request, { type: 'group', name: request.path.consumer_group_id });
-        await request.admin.deleteGroup(request.path.consumer_group_id, request.call);
+        const { admin, path, query, call } = request;
+        await deleteGroup(admin, path.consumer_group_id, query.expected_offsets_version, call);
       },
     ),
     adminRoute(
@@ -187,6 +194,7 @@ export function groupRoutes(): Route[] {
           ...waitingRecords(group.partitions),
           partition_assignor: group.protocol,
           generation: group.generation,
+          offsets_version: offsetsVersionOf(group),
           members: group.members.map((each) => ({
             ...identityOf(each),
             host: each.host,

@@ -25,12 +25,17 @@ export function jobRoutes(): Route[] {
       },
       async ({ admin, call, decoder, path: { queue_id: group }, query: { topic_name, state, limit, after } }) => {
         const topic = topicOfQueue(await findQueue(admin, group, call), topic_name);
+        const topic_id = present((await admin.describeTopics([topic], call))[0], 'the topic').topicId;
         const { jobs, next = null } = await admin.listJobs({ group, topic, state, limit, after }, call);
         const records = await decoder.decode(
           jobs.map((job) => ({ ...job, topic })),
           PREVIEW,
         );
-        return { data: jobs.map((job, at) => jobData(job, present(records[at], 'its record'), decoder.masking)), next };
+        return {
+          data: jobs.map((job, at) => jobData(job, present(records[at], 'its record'), decoder.masking)),
+          topic_id,
+          next,
+        };
       },
     ),
     fateRoute(),
@@ -90,10 +95,16 @@ function changeRoute(verb: 'cancel' | 'run', summary: string): Route {
       response: JobResult,
       subject: ({ body }) => body,
     },
-    async ({ admin, call, decoder, path: { queue_id: group }, body: { job_id: id, topic_name } }) => {
+    async ({
+      admin,
+      call,
+      decoder,
+      path: { queue_id: group },
+      body: { job_id: id, topic_name, expected_topic_id: expectedTopicId },
+    }) => {
       const topic = topicOfQueue(await findQueue(admin, group, call), topic_name);
       checkUnmasked(id, decoder.masking.of(topic));
-      const { outcome, mayHaveStarted } = await admin[`${verb}Job`]({ group, topic, id }, call);
+      const { outcome, mayHaveStarted } = await admin[`${verb}Job`]({ group, topic, id, expectedTopicId }, call);
       if (outcome === 'changed') return { may_have_started: mayHaveStarted };
       const { code, message } = jobRefusal({ group, topic, id }, outcome);
       throw new HttpError(outcome === 'unknown' ? 404 : 409, code, message);

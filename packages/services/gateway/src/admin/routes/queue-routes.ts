@@ -5,6 +5,8 @@ import { adminRoute } from '../admin-route.ts';
 import {
   DeadLetterList,
   DeleteQueueRequest,
+  DiscardRequest,
+  DiscardResult,
   QueueDeletion,
   QueueDetail,
   QueuePurge,
@@ -14,7 +16,7 @@ import {
 } from '../shapes/queue.ts';
 import { gaps as gapsField, listOf } from '../shapes/resource.ts';
 import { Gaps } from '../views/gaps.ts';
-import { listLetters, resendLetters } from '../views/queue-letters.ts';
+import { discardLetters, listLetters, resendLetters } from '../views/queue-letters.ts';
 import { summariseQueues } from '../views/queue-summaries.ts';
 
 const QUEUE = '/queues/{queue_id}';
@@ -75,8 +77,8 @@ export function queueRoutes(): Route[] {
       },
       async ({ admin, path, body, call }) => {
         const plan = await planQueuePurge(admin, path.queue_id, call);
-        if (!body.validate_only) await purgeQueue(admin, plan, call);
-        return { job_count: plan.jobs, effects: [...plan.effects] };
+        if (!body.validate_only) await purgeQueue(admin, plan.queue, body.expected_state ?? plan.state, call);
+        return { state: plan.state, job_count: plan.jobs, effects: [...plan.effects] };
       },
     ),
     adminRoute(
@@ -89,8 +91,12 @@ export function queueRoutes(): Route[] {
         response: QueueDeletion,
       },
       async ({ client, admin, path, body, call }) => {
-        const plan = await planQueueDeletion(client, path.queue_id, call);
-        return { effects: [...plan.effects], error: body.validate_only ? null : await deleteQueue(admin, plan, call) };
+        const plan = await planQueueDeletion(client, path.queue_id, call, body.expected_state);
+        return {
+          state: plan.state,
+          effects: [...plan.effects],
+          error: body.validate_only ? null : await deleteQueue(admin, plan, call),
+        };
       },
     ),
     adminRoute(
@@ -114,6 +120,20 @@ export function queueRoutes(): Route[] {
         subject: ({ body }) => body.ranges,
       },
       (request) => resendLetters(request, request.path.queue_id, request.body, busy),
+    ),
+    adminRoute(
+      {
+        method: 'post',
+        path: `${QUEUE}/dead-letters:discard`,
+        id: 'discardDeadLetters',
+        summary: 'Delete dead letters of a queue, so that their jobs never run',
+        body: DiscardRequest,
+        response: DiscardResult,
+        subject: ({ body }) => body.ranges,
+      },
+      async (request) => ({
+        discarded_count: await discardLetters(request, request.path.queue_id, request.body, busy),
+      }),
     ),
   ];
 }

@@ -46,7 +46,8 @@ export function userRoutes(): Route[] {
         response: UserData,
       },
       async ({ admin, call, links, path, body }) => {
-        const user = { ...body, name: path.user_name, mechanisms: body.mechanisms?.map(fromConstant) };
+        const { expected_exists: expectedExists, ...given } = body;
+        const user = { ...given, expectedExists, name: path.user_name, mechanisms: body.mechanisms?.map(fromConstant) };
         return userData(links, await admin.setPassword(user, call));
       },
     ),
@@ -79,10 +80,13 @@ export function userRoutes(): Route[] {
         subject: ({ body }) => body,
       },
       ({ admin, call, body }) =>
-        admin.alterQuotas([{ entity: entityOf(body.entity), values: valuesOf(body.values) }], {
-          ...call,
-          validateOnly: body.validate_only,
-        }),
+        admin.alterQuotas(
+          [{ entity: entityOf(body.entity), values: valuesOf(body.values), expectedValues: body.expected_values }],
+          {
+            ...call,
+            validateOnly: body.validate_only,
+          },
+        ),
     ),
   ];
 }

@@ -87,7 +87,12 @@ export type UserData = z.infer<typeof UserData>;
 
 /** `PUT ~/users/{user_name}` creates the user, or replaces the password. */
 export const SetPasswordRequest = z
-  .strictObject({ password: z.string(), mechanisms: z.array(Mechanism).optional(), iterations: z.int().optional() })
+  .strictObject({
+    password: z.string(),
+    mechanisms: z.array(Mechanism).optional(),
+    iterations: z.int().optional(),
+    expected_exists: z.boolean().optional().openapi({ description: 'false only creates, and true only replaces.' }),
+  })
   .openapi('SetPasswordRequest');
 export type SetPasswordRequest = z.infer<typeof SetPasswordRequest>;
 
@@ -119,6 +124,10 @@ export const AlterQuotasRequest = z
     values: z
       .record(z.string(), z.union([z.number(), z.string()]).nullable())
       .openapi({ description: 'A text may have a unit, such as `10MiB`.' }),
+    expected_values: z
+      .record(z.string(), z.number().nullable())
+      .optional()
+      .openapi({ description: 'The values on which the change was planned; null for none.' }),
     ...validateOnly,
   })
   .openapi('AlterQuotasRequest');

@@ -102,6 +102,7 @@ export const GroupDetail = GroupSummary.extend({
   ...lagRecords,
   partition_assignor: z.string(),
   generation: z.int(),
+  offsets_version: z.string().openapi({ description: 'Changes with its committed offsets.' }),
   members: z.array(z.object({ ...consumer, host: z.string(), assignments: z.array(PartitionRef) })),
   partitions: z.array(
     PartitionRef.extend({

@@ -5,6 +5,7 @@ import { Long } from './resource.ts';
 
 const JobState = z.enum(['waiting', 'delayed', 'running']);
 const topic_name = z.string().optional().openapi({ description: 'Needed only if the queue reads several topics.' });
+const jobName = { job_id: z.string().openapi({ description: 'Its id, or `@PARTITION:OFFSET`.' }), topic_name };
 
 /** `GET ~/queues/{queue_id}/jobs` */
 export const JobQuery = z.object({
@@ -35,6 +36,7 @@ export type Job = z.infer<typeof Job>;
 export const JobList = z
   .object({
     data: z.array(Job).openapi({ description: 'By partition and offset. Any page may be short or empty.' }),
+    topic_id: z.string(),
     next: z.string().nullable().openapi({ description: 'null on the last page.' }),
   })
   .openapi('JobList');
@@ -42,7 +44,10 @@ export type JobList = z.infer<typeof JobList>;
 
 /** `POST ~/queues/{queue_id}/jobs:cancel` and `jobs:run` */
 export const JobRequest = z
-  .strictObject({ job_id: z.string().openapi({ description: 'Its id, or `@PARTITION:OFFSET`.' }), topic_name })
+  .strictObject({
+    ...jobName,
+    expected_topic_id: z.string().optional().openapi({ description: 'The `topic_id` of the list.' }),
+  })
   .openapi('JobRequest');
 
 export const JobResult = z
@@ -51,7 +56,7 @@ export const JobResult = z
 export type JobResult = z.infer<typeof JobResult>;
 
 /** `GET ~/queues/{queue_id}/job` */
-export const JobFateQuery = z.object(JobRequest.shape);
+export const JobFateQuery = z.object(jobName);
 
 export const JobFate = z
   .object({
@@ -75,6 +80,7 @@ export type JobFate = z.infer<typeof JobFate>;
 const Schedule = DecodedRecord.pick({ key: true, value: true })
   .extend({
     schedule_name: z.string(),
+    version: z.string().openapi({ description: 'Changes with its times, and with what is shown of its job.' }),
     cron: z.string().nullable(),
     time_zone: z.string().nullable(),
     every_ms: Long.nullable(),
@@ -92,7 +98,10 @@ export const ScheduleList = z.object({ data: z.array(Schedule) }).openapi('Sched
 export type ScheduleList = z.infer<typeof ScheduleList>;
 
 /** `POST ~/queues/{queue_id}/schedules:run` and `schedules:remove` */
-export const ScheduleRequest = z.strictObject({ schedule_name: z.string() }).openapi('ScheduleRequest');
+export const ScheduleRequest = z
+  .strictObject({ schedule_name: z.string(), expected_version: z.string().optional() })
+  .openapi('ScheduleRequest');
+export type ScheduleRequest = z.infer<typeof ScheduleRequest>;
 
 export const ScheduledJob = z.object({ job_id: z.string() }).openapi('ScheduledJob');
 export type ScheduledJob = z.infer<typeof ScheduledJob>;

@@ -33,13 +33,23 @@ export const QueueDetail = QueueSummary.extend({
 }).openapi('QueueDetail');
 export type QueueDetail = z.infer<typeof QueueDetail>;
 
+const QueueState = z
+  .strictObject({
+    topics: z.array(z.strictObject({ name: z.string(), id: z.string(), ends: z.array(Long.min(0)).nullable() })),
+    jobs: Long.nullable(),
+  })
+  .openapi('QueueState', {
+    description: 'From a preview. A purge spares later jobs, and a deletion is refused if there are more.',
+  });
+
 /** `POST ~/queues/{queue_id}/delete` and `purge` */
 export const DeleteQueueRequest = z
-  .strictObject({ validate_only: z.boolean().optional() })
+  .strictObject({ validate_only: z.boolean().optional(), expected_state: QueueState.optional() })
   .openapi('DeleteQueueRequest');
 
 export const QueueDeletion = z
   .object({
+    state: QueueState,
     effects: z
       .array(z.string())
       .openapi({ description: 'What happens to its jobs, schedules and topic, in sentences.' }),
@@ -53,6 +63,7 @@ export type QueueDeletion = z.infer<typeof QueueDeletion>;
 
 export const QueuePurge = z
   .object({
+    state: QueueState,
     job_count: Long.nullable().openapi({
       description: 'Its waiting and delayed jobs just before the purge; null if unknown.',
     }),
@@ -86,6 +97,7 @@ export type DeadLetter = z.infer<typeof DeadLetter>;
 export const DeadLetterList = z
   .object({
     topic_name: z.string().nullable().openapi({ description: 'null if the queue keeps no dead letters.' }),
+    topic_id: z.string().optional(),
     reads_committed: z.boolean().openapi({ description: 'Whether the workers skip the jobs of aborted transactions.' }),
     data: z.array(DeadLetter).openapi({ description: 'The newest ones.' }),
     count: Long,
@@ -100,6 +112,7 @@ export type DeadLetterList = z.infer<typeof DeadLetterList>;
 /** `POST ~/queues/{queue_id}/dead-letters:resend` */
 export const ResendRequest = z
   .strictObject({
+    expected_topic_id: z.string().optional().openapi({ description: 'The `topic_id` of the list.' }),
     ranges: z
       .array(OffsetRange)
       .min(1)
@@ -124,3 +137,9 @@ export const ResendResult = z
   })
   .openapi('ResendResult');
 export type ResendResult = z.infer<typeof ResendResult>;
+
+/** `POST ~/queues/{queue_id}/dead-letters:discard` */
+export const DiscardRequest = ResendRequest.omit({ validate_only: true }).openapi('DiscardRequest');
+export type DiscardRequest = z.infer<typeof DiscardRequest>;
+
+export const DiscardResult = z.object({ discarded_count: Long }).openapi('DiscardResult');

@@ -1,19 +1,19 @@
 import { noQueue, offsetRanges, topicsOf, unlessRejected } from '@moldau/admin-plans';
-import { present } from '@moldau/base';
+import { present, topicConflict } from '@moldau/base';
 import { MoldauError } from '@moldau/client';
 import { unlessError } from '@moldau/client/parts';
 import { HttpError } from '@moldau/http';
 import { cutError, JOB_ID } from '@moldau/records';
 import { hasRecord, jobIdOfLetter, type Letter, Letters, type Place } from '../../dead-letters/letters.ts';
-import { openSender, resend } from '../../dead-letters/resend.ts';
+import { checkMayDiscard, discard, openSender, resend } from '../../dead-letters/resend.ts';
 import { readRanges, resentEnd } from '../../dead-letters/resent-ranges.ts';
 import { ReusedIds } from '../../dead-letters/reused-ids.ts';
 import { clearSettled } from '../../dead-letters/settled-letters.ts';
 import type { RecordDecoder } from '../../decode/record-decoder.ts';
 import { PREVIEW } from '../../decode/shapes.ts';
 import { type AdminScope, requireFound } from '../admin-route.ts';
-import { findPartitions } from '../lookups.ts';
-import type { DeadLetter, DeadLetterList, ResendRequest, ResendResult } from '../shapes/queue.ts';
+import { findTopic } from '../lookups.ts';
+import type { DeadLetter, DeadLetterList, DiscardRequest, ResendRequest, ResendResult } from '../shapes/queue.ts';
 import { Gaps } from './gaps.ts';
 import { describeTarget, LetterReaders } from './letter-readers.ts';
 import { queueConfigs } from './queue-summaries.ts';
@@ -52,6 +52,7 @@ export async function listLetters(scope: AdminScope, group: string, decoder: Rec
   for (const letter of newest.slice(0, LETTERS_LISTED_MAX)) data.push(await letterData(letter, decoder));
   return {
     ...head,
+    topic_id: log.topicId,
     data,
     count: found.length,
     is_count_exact: bytes <= LIST_BYTES_MAX && log.places.every(({ start, end }) => end - start <= share),
@@ -72,7 +73,7 @@ export async function listLetters(scope: AdminScope, group: string, decoder: Rec
 export async function resendLetters(
   scope: AdminScope,
   group: string,
-  { ranges, validate_only }: ResendRequest,
+  { ranges, validate_only, expected_topic_id }: ResendRequest,
   busy: Set<string>,
 ): Promise<ResendResult> {
   const { client, admin, call } = scope;
@@ -97,25 +98,12 @@ export async function resendLetters(
     const remedy = `Choose where they go with npx moldau dead-letter resend ${topic} --group ${group} --to TOPIC`;
     throw new HttpError(409, 'RESEND_REFUSED', `${objection}. ${remedy}`);
   }
-  if (busy.has(topic))
-    throw new HttpError(
-      409,
-      'RESEND_IN_PROGRESS',
-      `letters of ${topic} are being sent back: wait until that has ended`,
-    );
-  busy.add(topic);
+  using _ = occupy(busy, topic);
   const send = async (signal: AbortSignal): Promise<void> => {
     await using sender = await openSender(client, topic, signal);
     result.is_transactional = sender.isTransactional;
-    const log = await unsentPlaces(scope, { topic, group });
-    const places = ranges.map(({ partition_id, start_offset, end_offset }) => {
-      const place = requireFound(log.places[partition_id], `topic ${topic} has no partition ${partition_id}`);
-      return {
-        ...place,
-        start: larger(place.start, BigInt(start_offset)),
-        end: end_offset < place.end ? BigInt(end_offset) : place.end,
-      };
-    });
+    const log = await unsentPlaces(scope, { topic, group }, expected_topic_id);
+    const places = within(log.places, ranges);
     const letters = new Letters(client, { ...log, places, filter: { group }, signal });
     const objection = (
       await ReusedIds.find(client, letters, ({ facts }) => declaring.has(facts.topic), call)
@@ -128,16 +116,70 @@ export async function resendLetters(
     for await (const count of resend(letters, sender, { destinationOf, partitionCounts })) result.sent_count += count;
     await clearSettled(client, sender, { topic, places: log.places, budget: log.budget, signal }, call);
   };
-  const failure = await unlessRejected(call, inTime(RESEND_MS_MAX, send)).finally(() => busy.delete(topic));
+  const failure = await unlessRejected(call, inTime(RESEND_MS_MAX, send));
   if (!(failure instanceof MoldauError)) return { ...result, error: null };
   if (result.sent_count === 0) throw failure;
   return { ...result, error: { code: failure.code, message: failure.message } };
 }
 
-/** Returns each partition from the first offset at which a letter of the group may be unsent. */
-async function unsentPlaces(scope: AdminScope, { topic, group }: Readonly<Record<'topic' | 'group', string>>) {
+/** Deletes letters of a queue, also those without their record, and returns how many. @throws MoldauError, HttpError */
+export async function discardLetters(
+  scope: AdminScope,
+  group: string,
+  { ranges, expected_topic_id }: DiscardRequest,
+  busy: Set<string>,
+): Promise<number> {
+  const { client, call } = scope;
+  const [configs] = await queueConfigs(scope, [group]);
+  const topic = requireFound(configs?.letterTopic ?? undefined, `queue ${group} keeps no dead letters`);
+  using _ = occupy(busy, topic);
+  let count = 0;
+  await inTime(RESEND_MS_MAX, async (signal) => {
+    await using sender = await openSender(client, topic, signal);
+    const log = await unsentPlaces(scope, { topic, group }, expected_topic_id);
+    await checkMayDiscard(client, log.places, call);
+    const places = within(
+      log.places.map((place) => ({ ...place, start: place.first })),
+      ranges,
+    );
+    for await (const step of discard(new Letters(client, { ...log, places, filter: { group }, signal }), sender))
+      count += step;
+    await clearSettled(client, sender, { topic, places: log.places, budget: log.budget, signal }, call);
+  });
+  return count;
+}
+
+/** A second sender would fence the first. @throws HttpError */
+function occupy(busy: Set<string>, topic: string): Disposable {
+  const message = `letters of ${topic} are being sent back or discarded: wait until that has ended`;
+  if (busy.has(topic)) throw new HttpError(409, 'RESEND_IN_PROGRESS', message);
+  busy.add(topic);
+  return { [Symbol.dispose]: () => void busy.delete(topic) };
+}
+
+/** Returns the parts of the places that the ranges name. @throws MoldauError */
+function within(places: readonly Place[], ranges: ResendRequest['ranges']): Place[] {
+  return ranges.map(({ partition_id, start_offset, end_offset }) => {
+    const place = requireFound(places[partition_id], `topic ${places[0]?.topic} has no partition ${partition_id}`);
+    return {
+      ...place,
+      start: larger(place.start, BigInt(start_offset)),
+      end: end_offset < place.end ? BigInt(end_offset) : place.end,
+    };
+  });
+}
+
+/** Returns each partition from the first offset at which a letter of the group may be unsent. @throws MoldauError */
+async function unsentPlaces(
+  scope: AdminScope,
+  { topic, group }: Readonly<Record<'topic' | 'group', string>>,
+  expectedId?: string,
+) {
   const { admin, call } = scope;
-  const { partitions } = await findPartitions(scope, [{ topic_name: topic }]);
+  const { topicId, partitions: described } = await findTopic(scope, topic);
+  const conflict = topicConflict(topic, { expected: expectedId, present: topicId });
+  if (conflict !== undefined) throw new MoldauError('CONFLICT', conflict);
+  const partitions = described.map(({ partition }) => ({ topic, partition }));
   const [offsets, resent] = await Promise.all([
     offsetRanges(admin, partitions, call),
     readRanges(scope.client, topic, partitions, call),
@@ -151,7 +193,7 @@ async function unsentPlaces(scope: AdminScope, { topic, group }: Readonly<Record
       end,
     };
   });
-  return { places, resent, budget: { leftMs: FILTERS_MS_MAX } };
+  return { topicId, places, resent, budget: { leftMs: FILTERS_MS_MAX } };
 }
 
 async function letterData(letter: Letter, decoder: RecordDecoder): Promise<DeadLetter> {

@@ -1,5 +1,5 @@
 import { counted } from '@moldau/base';
-import { discard, Letters, openSender, readRanges } from '@moldau/gateway';
+import { checkMayDiscard, discard, Letters, openSender, readRanges } from '@moldau/gateway';
 import type { Context } from '../../context.ts';
 import { clearLetters, findLetters, type LetterOptions, reportWithoutHeaders } from './letters.ts';
 import { printLetters } from './list.ts';
@@ -16,9 +16,7 @@ export async function discardLetters(context: Context, topic: string, options: L
   const what = `this deletes ${counted(count, 'letter')} of ${topic}, and those that were sent back or discarded before. This cannot be undone`;
   if (!(await context.mayChange(what))) return code;
   const client = await context.client();
-  // This deletes nothing. It keeps a caller without the right from marking letters, which the next run would delete.
-  const starts = found.selection.places.map(({ partition, first }) => ({ topic, partition, before: first }));
-  await client.admin().deleteRecords(starts, { ...context.call, waitForBucket: false });
+  await checkMayDiscard(client, found.selection.places, context.call);
   await using sender = await openSender(client, topic, context.call.signal);
   // Somebody else may have sent some back since the list.
   const resent = await readRanges(client, topic, found.selection.places, context.call);

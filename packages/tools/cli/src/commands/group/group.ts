@@ -1,4 +1,4 @@
-import { groupOwner, ownerText } from '@moldau/admin-plans';
+import { deleteGroup, groupOwner, offsetsVersionOf, ownerText } from '@moldau/admin-plans';
 import { counted } from '@moldau/base';
 import type { Admin, GroupDescription, GroupDescriptionOptions, GroupListing, QueueDescription } from '@moldau/client';
 import { explain } from '../../cli-error.ts';
@@ -181,7 +181,8 @@ export async function deleteGroups(
   const items: GroupRow[] = [];
   for (const group of found) {
     try {
-      await admin.deleteGroup(group, context.call);
+      const shown = groups.find(({ groupId }) => groupId === group);
+      await deleteGroup(admin, group, shown && offsetsVersionOf(shown), context.call);
       items.push({ group });
     } catch (error) {
       rejected.push(itemError(group, error));
@@ -238,4 +239,9 @@ function itemError(name: string, error: unknown): JsonError {
   return { name, code: explained.code, message: explained.message, hint: explained.hint };
 }
 
-const OF_GROUP: ReadonlySet<string> = new Set(['GROUP_ID_NOT_FOUND', 'NON_EMPTY_GROUP', 'INVALID_GROUP_ID']);
+const OF_GROUP: ReadonlySet<string> = new Set([
+  'GROUP_ID_NOT_FOUND',
+  'NON_EMPTY_GROUP',
+  'INVALID_GROUP_ID',
+  'CONFLICT',
+]);

@@ -97,7 +97,8 @@ export async function changeJobs(
   const admin = await context.admin();
   const queue = await findQueue(admin, group, context.call);
   const topic = topicOfQueue(queue, chosen);
-  const jobs = [...new Set(ids)].map((id) => ({ group, topic, id }));
+  const expectedTopicId = (await admin.describeTopics([topic], context.call))[0]?.topicId;
+  const jobs = [...new Set(ids)].map((id) => ({ group, topic, id, expectedTopicId }));
   const isDry = context.options.dryRun === true;
   if (isDry) context.note('nothing was changed: --dry-run');
   else if (verb === 'cancel')

@@ -84,9 +84,11 @@ export async function pauseOrResume(context: Context, queue: string, verb: 'paus
 /** Says what happens to the jobs, the schedules and the topic of a queue, asks, and deletes it. */
 export async function confirmAndDelete(context: Context, queue: string): Promise<number> {
   const client = await context.client();
-  const plan = await planQueueDeletion(client, queue, context.call);
+  const { state, ...plan } = await planQueueDeletion(client, queue, context.call);
   for (const effect of plan.effects) context.note(effect);
   const isConfirmed = await context.mayChange(`this deletes queue ${queue}. This cannot be undone`);
+  // The question may have been open for long.
+  if (isConfirmed && context.options.yes !== true) await planQueueDeletion(client, queue, context.call, state);
   const error = isConfirmed ? await deleteQueue(client.admin(), plan, context.call) : null;
   return await context.show({
     kind: 'DeletedQueueList',
@@ -99,10 +101,10 @@ export async function confirmAndDelete(context: Context, queue: string): Promise
 /** Says how many jobs a queue has, asks, and cancels them. */
 export async function confirmAndPurge(context: Context, queue: string): Promise<number> {
   const admin = await context.admin();
-  const plan = await planQueuePurge(admin, queue, context.call);
+  const { state, ...plan } = await planQueuePurge(admin, queue, context.call);
   for (const effect of plan.effects) context.note(effect);
   const isPurged = await context.mayChange(`this cancels the jobs of queue ${queue}. This cannot be undone`);
-  if (isPurged) await purgeQueue(admin, plan, context.call);
+  if (isPurged) await purgeQueue(admin, queue, state, context.call);
   return await context.show({
     kind: 'PurgedQueueList',
     items: [{ ...plan, isPurged }],

@@ -1,4 +1,5 @@
-import { findSchedules, noSchedule } from '@moldau/admin-plans';
+import { isDeepStrictEqual } from 'node:util';
+import { changedSchedule, findSchedules, noSchedule } from '@moldau/admin-plans';
 import { MoldauError, type ScheduleDescription } from '@moldau/client';
 import { abortable } from '@moldau/client/parts';
 import type { Context } from '../../context.ts';
@@ -53,6 +54,8 @@ export async function removeSchedule(context: Context, named: ScheduleName): Pro
   const schedule = oneOf(all, named);
   const what = `this removes schedule ${named.name} of queue ${named.queue}. Its jobs in the queue stay, and it returns when a program sets it again`;
   const isConfirmed = await context.mayChange(what);
+  // The question may have been open for long.
+  if (isConfirmed && !isSame(schedule, oneOf(await schedules.list(), named))) throw changedSchedule(named.name);
   if (isConfirmed && !(await schedules.remove(named.name)).removed) throw noSchedule(named);
   return await context.show({
     kind: 'RemovedScheduleList',
@@ -70,6 +73,12 @@ function oneOf(all: readonly ScheduleDescription[], named: ScheduleName): Schedu
   const schedule = all.find(({ name }) => name === named.name);
   if (schedule === undefined) throw noSchedule(named);
   return schedule;
+}
+
+function isSame(left: ScheduleDescription, right: ScheduleDescription): boolean {
+  return (['cron', 'timeZone', 'everyMs', 'key', 'value'] as const).every((part) =>
+    isDeepStrictEqual(left[part], right[part]),
+  );
 }
 
 function rowOf({ key = null, value = null, ...schedule }: ScheduleDescription) {

@@ -2,7 +2,7 @@ import { quotaSlip } from '@moldau/base';
 import type { QuotaAlteration, QuotaEntity } from '@moldau/client';
 import { usageError } from '../../cli-error.ts';
 import type { Context } from '../../context.ts';
-import { DEFAULT_ENTITY, quotaName, quotaValue } from '../../input/quotas.ts';
+import { DEFAULT_ENTITY, entityText, quotaName, quotaValue } from '../../input/quotas.ts';
 import { settings } from '../../input/settings.ts';
 import type { ListingSpec } from '../../output/listing.ts';
 import { warnOfSlips } from '../../output/name-slips.ts';
@@ -57,7 +57,15 @@ async function change(context: Context, alteration: QuotaAlteration): Promise<nu
   if (Object.keys(alteration.entity).length === 0)
     throw usageError('it is not said whose quota this is', 'add --user, --client-id, --ip or one of their defaults');
   const validateOnly = context.options.dryRun === true;
-  await (await context.admin()).alterQuotas([alteration], { ...context.call, validateOnly });
+  const admin = await context.admin();
+  const stored = await admin.describeQuotas(alteration.entity, context.call);
+  const old = stored.find(({ entity }) => entityText(entity) === entityText(alteration.entity))?.values;
+  const before = Object.keys(alteration.values).map((name) => [name, old?.[quotaName(name)] ?? null] as const);
+  await admin.alterQuotas([{ ...alteration, expectedValues: Object.fromEntries(before) }], {
+    ...context.call,
+    validateOnly,
+  });
+  for (const [name, value] of before) if (value !== null) context.note(`the old ${name} is ${value}`);
   if (validateOnly) context.note('nothing was changed: --dry-run');
   return await context.show({ ...QUOTAS, items: rowsOf(alteration) });
 }

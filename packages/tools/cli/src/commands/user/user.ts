@@ -1,5 +1,5 @@
 import { userSlip, utf8Text } from '@moldau/base';
-import type { ScramMechanismName, UserDescription } from '@moldau/client';
+import type { NewPassword, ScramMechanismName, UserDescription } from '@moldau/client';
 import { CliError, EXIT, usageError } from '../../cli-error.ts';
 import { readSecret, SECRET_BYTES_MAX } from '../../connection/secret.ts';
 import type { Context } from '../../context.ts';
@@ -40,13 +40,13 @@ export async function createUser(context: Context, name: string, options: Passwo
     const hint = 'change the password with npx moldau user passwd NAME';
     throw new CliError('DUPLICATE_RESOURCE', `user ${name} already exists`, { exitCode: EXIT.someFailed, hint });
   }
-  return await setPassword(context, name, options);
+  return await setPassword(context, { name, expectedExists: false }, options);
 }
 
 /** @throws MoldauError RESOURCE_NOT_FOUND */
 export async function changePassword(context: Context, name: string, options: PasswordOptions): Promise<number> {
   await (await context.admin()).describeUsers([name], context.call);
-  return await setPassword(context, name, options);
+  return await setPassword(context, { name, expectedExists: true }, options);
 }
 
 /** Deletes nobody if one of the users does not exist. @throws MoldauError RESOURCE_NOT_FOUND */
@@ -64,14 +64,18 @@ export async function deleteUsers(context: Context, names: readonly string[]): P
   return await context.show({ ...listed, items });
 }
 
-async function setPassword(context: Context, name: string, options: PasswordOptions): Promise<number> {
+async function setPassword(
+  context: Context,
+  { name, expectedExists }: Pick<NewPassword, 'name' | 'expectedExists'>,
+  options: PasswordOptions,
+): Promise<number> {
   if (context.options.dryRun === true) {
     context.note('nothing was changed: --dry-run');
     return await context.show({ ...USERS, items: [] });
   }
   const { mechanism, iterations, passwordEnv } = options;
   const password = await newPassword(context, name, passwordEnv);
-  const wanted = { name, password, mechanisms: mechanism && [mechanism], iterations };
+  const wanted = { name, password, mechanisms: mechanism && [mechanism], iterations, expectedExists };
   return await context.show({ ...USERS, items: [await (await context.admin()).setPassword(wanted, context.call)] });
 }
 
