@@ -92,10 +92,12 @@ describe('console', () => {
     await expect.poll(() => client.admin().describeQueues(['bills']), PATIENT).toEqual([]);
   });
 
-  test('a job is found by its id, and its queue is purged', async (context) => {
+  test('a job is found by its id, a long dead letter is discarded, and the queue is purged', async (context) => {
     const fines = defineQueue('fines', { value: string(), retries: 0 });
     const queue = client.queue(fines);
     await queue.send('now', { id: 'fine-1' });
+    const uuid = '3f2b8c1e-7a4d-4e9b-b6f0-5d1c2a9e8f47';
+    await queue.send('W'.repeat(80), { id: uuid });
     await queue.send('later', { id: 'fine-2', delay: '1h' });
     await using _ = client.worker(fines, {}, () => Promise.reject(new Error('<b>no such car</b>')));
     await expect.poll(async () => (await queue.job('fine-1')).error, PATIENT).toBeDefined();
@@ -105,6 +107,14 @@ describe('console', () => {
     await fate.getByText('<b>no such car</b>').waitFor();
     await expectUsable(page, 'fate');
     await confirm(fate, 'Close');
+    const discard = page.getByRole('row', { name: uuid }).getByRole('button', { name: 'Discard' });
+    await discard.waitFor();
+    await page.setViewportSize({ ...DESKTOP, width: 1280 });
+    const isCut = "[...document.querySelectorAll('.scroll')].some((box) => box.scrollWidth > box.clientWidth)";
+    expect(await page.evaluate(isCut), 'a button is off its card').toBe(false);
+    await discard.click();
+    await confirm(page.getByRole('dialog'), 'Discard');
+    await discard.waitFor({ state: 'detached' });
     await confirm(await openDialog(page, 'Purge', { 'Type fines to confirm': 'fines' }), 'Purge');
     await shown(page, 'No unfinished jobs');
   });

@@ -320,6 +320,7 @@ describe('registry', () => {
     ['POST /subjects/first/versions/1/tags', {}, 42205],
     ['POST /associations', {}, 42205],
     ['POST /subjects/a%00b/versions', { schema: '"int"' }, 42208],
+    ['POST /subjects/a%20/versions', { schema: '"int"' }, 42208],
     ['POST /subjects/:.context:/versions', { schema: '"int"' }, 42208],
     ['POST /compatibility/subjects/first/versions/9', { schema: '"int"' }, 40402],
   ])('%s is rejected with its code (%#)', async ([line, body, code]) => {

@@ -1,3 +1,4 @@
+import { nameSlip } from '@moldau/base';
 import type { SchemaVersion } from '@moldau/console';
 import { get, send } from '../api/request.ts';
 import { onSchemas } from '../api/rights.ts';
@@ -7,6 +8,7 @@ import { ConfirmButton } from '../parts/confirm-button.tsx';
 import { ChangeButton } from '../parts/dialog.tsx';
 import { Name } from '../parts/name.tsx';
 import { Page } from '../parts/page.tsx';
+import { SlipBadge } from '../parts/slip-badge.tsx';
 import { Empty, Loaded } from '../parts/states.tsx';
 import { Stat, Stats } from '../parts/stats.tsx';
 import { Table } from '../parts/table.tsx';
@@ -89,7 +91,12 @@ function Tables({ subjects: { live, deleted } }: { readonly subjects: Subjects }
           {
             title: 'Subject',
             value: (row) => row.subject,
-            cell: ({ subject }) => <Name href={link`/schemas/${subject}`}>{subject}</Name>,
+            cell: ({ subject }) => (
+              <>
+                <Name href={link`/schemas/${subject}`}>{subject}</Name>
+                <SlipBadge problem={nameSlip('subject', subject)} />
+              </>
+            ),
           },
           { title: 'Format', value: formatOf, cell: (row) => row.latest && <Badge>{formatOf(row)}</Badge> },
           { title: 'Latest version', kind: 'number', value: (row) => row.latest?.version },

@@ -9,6 +9,7 @@ import { ConfirmButton } from '../parts/confirm-button.tsx';
 import { ChangeButton } from '../parts/dialog.tsx';
 import { Name } from '../parts/name.tsx';
 import { Page } from '../parts/page.tsx';
+import { SlipBadge } from '../parts/slip-badge.tsx';
 import { Empty, Loaded } from '../parts/states.tsx';
 import { Table } from '../parts/table.tsx';
 import { queryOf } from '../state/address.ts';
@@ -19,7 +20,6 @@ import { visible } from '../text/visible.ts';
 import type { Acl } from './acl-terms.ts';
 import { CheckAccess } from './check-access.tsx';
 import { CreateAcls } from './create-acls.tsx';
-import { SlipBadge } from './slip-badge.tsx';
 
 /** The page that lists all ACLs, or those that apply to the principal that the page's address names. */
 export function AclsPage({ query }: PageProps) {

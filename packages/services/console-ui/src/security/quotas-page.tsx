@@ -9,10 +9,10 @@ import { ChangeButton, FormDialog } from '../parts/dialog.tsx';
 import { SelectField, TextField } from '../parts/fields.tsx';
 import { Name } from '../parts/name.tsx';
 import { Page } from '../parts/page.tsx';
+import { SlipBadge } from '../parts/slip-badge.tsx';
 import { Empty, Loaded } from '../parts/states.tsx';
 import { type Column, Table } from '../parts/table.tsx';
 import { formatByteRate, NONE } from '../text/format.ts';
-import { SlipBadge } from './slip-badge.tsx';
 
 type Entity = QuotaData['entity'];
 type EntityType = Entity[number]['type'];

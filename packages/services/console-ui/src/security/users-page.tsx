@@ -8,11 +8,11 @@ import { ChangeButton, FormDialog } from '../parts/dialog.tsx';
 import { TextField } from '../parts/fields.tsx';
 import { Name } from '../parts/name.tsx';
 import { Page } from '../parts/page.tsx';
+import { SlipBadge } from '../parts/slip-badge.tsx';
 import { Empty, Loaded } from '../parts/states.tsx';
 import { Table } from '../parts/table.tsx';
 import { queryOf } from '../state/address.ts';
 import { useSession } from '../state/session.ts';
-import { SlipBadge } from './slip-badge.tsx';
 import { TeamMembers } from './team-members.tsx';
 
 /** The users that log in with a password, and the stored members of teams. */

@@ -1,5 +1,5 @@
-import { Badge } from '../parts/badge.tsx';
 import { sentence } from '../text/visible.ts';
+import { Badge } from './badge.tsx';
 
 /** Marks a stored name that matches nothing, and says how it is spelt. */
 export function SlipBadge({ problem }: { readonly problem: string | undefined }) {
