@@ -3,7 +3,7 @@ import { indentJson } from '@moldau/base';
 import type { DecodedPart } from '@moldau/gateway';
 import { fromBase64, hexOf, plainTextOf, toBase64 } from './bytes.ts';
 
-export type PartFormat = 'none' | 'text' | 'json' | 'schema' | 'hex' | 'base64';
+type PartFormat = 'none' | 'text' | 'json' | 'schema' | 'hex' | 'base64';
 
 /** What was last typed or loaded. Other formats are derived from it, so that a switch there and back loses nothing. */
 interface Source {
