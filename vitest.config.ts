@@ -25,6 +25,8 @@ const TIMED = [
   'packages/services/gateway/test/admin/admin-routes',
   // Beside the nodes of other tests, its containers do not start a cluster in time.
   'test-e2e/deploy/containers/containers',
+  // A source that gets too little processor time allows a consistent point only now and then.
+  'test-e2e/mirrors/disaster',
   'test-e2e/security/hostile-bytes',
   'test-e2e/cluster/overload/overload',
   'test-e2e/platforms/platforms',
@@ -40,9 +42,8 @@ const REPEATED: { files: string[]; propertySeed: number } = JSON.parse(
 /** One file at a time, after all others: a loaded machine would make their deadlines meaningless. */
 const ALONE = { fileParallelism: false, sequence: { groupOrder: 1 } };
 
-/** The files that take longest. Vitest starts large files first, so the run could end with one of these alone. */
+/** The files that take longest. Vitest starts large files first, so a project could end with one of these alone. */
 const LONG = [
-  'install.process',
   'rolling-upgrade.process',
   'stored-releases.process',
   'kafka-clients.process',
@@ -51,12 +52,30 @@ const LONG = [
   'chaos.process',
   'from-kafka.process',
   'catching-tests.slow',
+  'careless-seeds.slow',
+  'sick-parts.slow',
+  'seeds.slow',
+  'judge.slow',
+  'group-consumers.slow',
+  'consumer-commits.slow',
+  'running-jobs.slow',
+  // It searches the worker's heap, which is smallest at the start.
+  'finished-consumers.slow',
 ].map((name) => `/${name}.test.ts`);
 
+/** It builds the packages twice. Beside the nodes of three other files, it would get too little of the processors. */
+const LAST_OF_ITS_PROJECT = '/install.process.test.ts';
+
+function rankOf({ moduleId }: TestSpecification): number {
+  if (moduleId.endsWith(LAST_OF_ITS_PROJECT)) return 2;
+  return LONG.some((end) => moduleId.endsWith(end)) ? 0 : 1;
+}
+
 class LongFilesFirst extends BaseSequencer {
+  /** The projects keep their order, because a worker serves only one. */
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
-    const rank = ({ moduleId }: TestSpecification): number => (LONG.some((end) => moduleId.endsWith(end)) ? 0 : 1);
-    return (await super.sort(files)).sort((a, b) => rank(a) - rank(b));
+    const projects = Map.groupBy(await super.sort(files), ({ project }) => project.name);
+    return [...projects.values()].flatMap((own) => own.sort((a, b) => rankOf(a) - rankOf(b)));
   }
 }
 

@@ -1,7 +1,7 @@
-/** Starts the programs of a run of tests, one after another: the checks, Vitest and the simulator. */
+/** Starts the programs of a run of tests: first the checks, then Vitest and the simulator. */
 import { type ChildProcess, spawn } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
-import { constants, tmpdir } from 'node:os';
+import { constants, setPriority, tmpdir } from 'node:os';
 import path from 'node:path';
 import process from 'node:process';
 import { type CheckResult, root, runChecks } from '../check/check.ts';
@@ -18,14 +18,14 @@ export interface Steps {
   readonly simulations: readonly (readonly string[])[];
 }
 
-/** After a stop signal the running part is stopped and no other one starts. The result line is still printed. */
+/** After a stop signal the running parts are stopped and no other one starts. The result line is still printed. */
 let stopped = false;
-let running: ChildProcess | undefined;
+const running = new Set<ChildProcess>();
 for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) {
   process.on(signal, () => {
     stopped = true;
     // On Windows the console has told the child too, and `kill` would end it before it has cleaned up.
-    if (process.platform !== 'win32') running?.kill(signal);
+    if (process.platform !== 'win32') for (const child of running) child.kill(signal);
   });
 }
 
@@ -42,9 +42,10 @@ export async function runSteps({ hasChecks, tests, downloadsEarly, simulations }
   };
   if (hasChecks) await step('the checks', async () => countChecks(await runChecks()));
   const stopDownloads = !stopped && downloadsEarly ? startDownloads() : undefined;
-  if (tests !== undefined) await step('the tests', () => runTests(tests));
-  stopDownloads?.();
-  for (const args of simulations) await step(`the simulation ${args.join(' ')}`, () => runSeeds(args));
+  const tested = tests && step('the tests', () => runTests(tests)).finally(stopDownloads);
+  for (const args of simulations)
+    await step(`the simulation ${args.join(' ')}`, () => runSeeds(args, tests !== undefined));
+  await tested;
   return tallies;
 }
 
@@ -71,11 +72,13 @@ function startDownloads(): () => void {
   };
 }
 
-function runSeeds(args: readonly string[]): Promise<Tally> {
+/** Seeds have no deadlines. So beside tests they get the lowest priority, and use the time in which those wait. */
+function runSeeds(args: readonly string[], isBeside: boolean): Promise<Tally> {
   return new Promise((resolve, reject) => {
     const sim = path.join(root, 'packages/verification/sim/src/main.ts');
     const child = spawn(process.execPath, [sim, ...args], { cwd: root, stdio: ['ignore', 'pipe', 'inherit'] });
-    running = child;
+    running.add(child);
+    if (isBeside && child.pid !== undefined) setPriority(child.pid, constants.priority.PRIORITY_LOW);
     let output = '';
     child.stdout.on('data', (chunk: Buffer) => {
       output += chunk.toString();
@@ -110,7 +113,7 @@ function runVitest(args: readonly string[]): Promise<number> {
       cwd: root,
       stdio: ['ignore', 'inherit', 'inherit'],
     });
-    running = child;
+    running.add(child);
     child.on('error', reject);
     child.on('exit', (code, signal) => resolve(code ?? 128 + (signal ? constants.signals[signal] : 0)));
   });

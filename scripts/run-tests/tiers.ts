@@ -6,7 +6,7 @@ export interface Tier {
   readonly projects: readonly string[];
   /** Test files that run at the same time for each core, in a run of the whole tier. Default 1. */
   readonly filesPerCore?: number;
-  /** Runs of the simulator after the tests, each by its arguments. */
+  /** Runs of the simulator beside the tests, each by its arguments. */
   readonly simulations?: readonly (readonly string[])[];
 }
 

@@ -1,7 +1,7 @@
 // biome-ignore lint/style/noRestrictedImports: seeds run in processes of their own, one for each core
 import { type ChildProcess, fork } from 'node:child_process';
 // biome-ignore lint/style/noRestrictedImports: as above
-import { availableParallelism } from 'node:os';
+import { availableParallelism, getPriority } from 'node:os';
 // biome-ignore lint/style/noRestrictedImports: the real clock ends a seed that makes no progress
 import { clearTimeout, setTimeout } from 'node:timers';
 import { brokenResult, type Job, type JobResult } from './job.ts';
@@ -9,6 +9,8 @@ import { plantOption } from './plant.ts';
 
 /** A seed takes seconds, or minutes on a very busy machine. After this time it is taken for an endless loop. */
 const JOB_MS_MAX = 600_000;
+/** With a low priority, as in the second tier, a seed may have to wait for all other tests. */
+const YIELDING_JOB_MS_MAX = 7_200_000;
 
 export interface PoolOptions<Result = JobResult> {
   readonly onResult: (result: Result) => void;
@@ -63,7 +65,8 @@ async function runLine<Work extends object, Result>(
       ['--worker'],
       options.planted === undefined ? {} : { execArgv: [plantOption(options.planted)] },
     );
-    const result = await runIn(worker, job, options.jobMsMax ?? JOB_MS_MAX, broken);
+    const { jobMsMax = getPriority() > 0 ? YIELDING_JOB_MS_MAX : JOB_MS_MAX } = options;
+    const result = await runIn(worker, job, jobMsMax, broken);
     if (!worker.connected) worker = undefined;
     options.onResult(result);
   }
