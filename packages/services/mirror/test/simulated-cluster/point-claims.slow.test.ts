@@ -114,7 +114,7 @@ test('point: no offset passes a first transaction that lies only in an offline p
     await world.link();
     world.copier();
     await world.sleep(5_500);
-    await east.admin.createTopics([{ name: 'lone', assignments: [{ brokerIds: [3] }], configs }]);
+    await east.admin.createTopics([{ name: 'lone', assignments: [{ partition: 0, brokerIds: [3] }], configs }]);
     await book(east, 'one', 1n, ['lone']);
     east.brokers[2]?.losePower();
     await world.sleep(25_000);
