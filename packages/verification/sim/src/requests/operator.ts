@@ -72,7 +72,10 @@ export class Operator {
         change: { kind: 'opening', value: { topics: [] } },
       });
     const alterations = [...image.quotas.values()].map(({ entity, values }) => {
-      return { entity, changes: [...values.keys()].map((key) => ({ key, value: undefined })) };
+      return {
+        entity,
+        changes: [...values.keys()].map((key) => ({ key, value: undefined, expectedValue: undefined })),
+      };
     });
     await this.#call(ControllerService.alterClientQuotas, { alterations });
     const any = AclFilter.create({ resourceType: 'any', patternType: 'any', operation: 'any', permission: 'any' });
