@@ -44,6 +44,7 @@ const ALONE = { fileParallelism: false, sequence: { groupOrder: 1 } };
 
 /** The files that take longest. Vitest starts large files first, so a project could end with one of these alone. */
 const LONG = [
+  'install.process',
   'rolling-upgrade.process',
   'stored-releases.process',
   'kafka-clients.process',
@@ -63,19 +64,10 @@ const LONG = [
   'finished-consumers.slow',
 ].map((name) => `/${name}.test.ts`);
 
-/** It builds the packages twice. Beside the nodes of three other files, it would get too little of the processors. */
-const LAST_OF_ITS_PROJECT = '/install.process.test.ts';
-
-function rankOf({ moduleId }: TestSpecification): number {
-  if (moduleId.endsWith(LAST_OF_ITS_PROJECT)) return 2;
-  return LONG.some((end) => moduleId.endsWith(end)) ? 0 : 1;
-}
-
 class LongFilesFirst extends BaseSequencer {
-  /** The projects keep their order, because a worker serves only one. */
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
-    const projects = Map.groupBy(await super.sort(files), ({ project }) => project.name);
-    return [...projects.values()].flatMap((own) => own.sort((a, b) => rankOf(a) - rankOf(b)));
+    const rank = ({ moduleId }: TestSpecification): number => (LONG.some((end) => moduleId.endsWith(end)) ? 0 : 1);
+    return (await super.sort(files)).sort((a, b) => rank(a) - rank(b));
   }
 }
 

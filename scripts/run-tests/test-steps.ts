@@ -6,14 +6,15 @@ import path from 'node:path';
 import process from 'node:process';
 import { type CheckResult, root, runChecks } from '../check/check.ts';
 import { countClosingLine, countPart, countTests, type Tally } from './tally.ts';
+import { setup } from './test-setup.mjs';
 import { startTiming } from './times.ts';
 
 export interface Steps {
   readonly hasChecks: boolean;
-  /** The arguments of Vitest; undefined if it does not run. */
-  readonly tests: readonly string[] | undefined;
-  /** Whether the downloads of the second tier start beside the tests. */
-  readonly downloadsEarly?: boolean;
+  /** The arguments of each run of Vitest, in stages. The runs of one stage go side by side. */
+  readonly stages: readonly (readonly (readonly string[])[])[];
+  /** Whether the programs are built before the first stage, and the downloads of the second tier start beside it. */
+  readonly preparesPrograms?: boolean;
   /** The arguments of each run of the simulator. */
   readonly simulations: readonly (readonly string[])[];
 }
@@ -33,7 +34,7 @@ export function isStopped(): boolean {
   return stopped;
 }
 
-export async function runSteps({ hasChecks, tests, downloadsEarly, simulations }: Steps): Promise<Tally[]> {
+export async function runSteps({ hasChecks, stages, preparesPrograms, simulations }: Steps): Promise<Tally[]> {
   const tallies: Tally[] = [];
   const step = async (what: string, run: () => Promise<Tally>): Promise<void> => {
     if (stopped) return;
@@ -41,12 +42,22 @@ export async function runSteps({ hasChecks, tests, downloadsEarly, simulations }
     tallies.push({ ...(await countPart(what, run)), time: stopTiming() });
   };
   if (hasChecks) await step('the checks', async () => countChecks(await runChecks()));
-  const stopDownloads = !stopped && downloadsEarly ? startDownloads() : undefined;
-  const tested = tests && step('the tests', () => runTests(tests)).finally(stopDownloads);
-  for (const args of simulations)
-    await step(`the simulation ${args.join(' ')}`, () => runSeeds(args, tests !== undefined));
-  await tested;
+  const stopDownloads = !stopped && preparesPrograms ? startDownloads() : undefined;
+  if (!stopped && preparesPrograms) await setup();
+  const test = async (): Promise<void> => {
+    for (const runs of stages) await Promise.all(runs.map((args) => step(testsName(args), () => runTests(args))));
+    stopDownloads?.();
+  };
+  const simulate = async (): Promise<void> => {
+    for (const args of simulations)
+      await step(`the simulation ${args.join(' ')}`, () => runSeeds(args, stages.length > 0));
+  };
+  await Promise.all([test(), simulate()]);
   return tallies;
+}
+
+function testsName(args: readonly string[]): string {
+  return ['the tests', ...args.filter((argument) => argument.startsWith('--project='))].join(' ');
 }
 
 function countChecks(results: readonly CheckResult[]): Tally {

@@ -4,7 +4,6 @@
  * `N passed, N failed, N skipped`: the tests by Vitest's results, plus one for each check and each seed. The lines
  * before it list the times, the choice, what was left out, the skips and the failures.
  */
-import { availableParallelism } from 'node:os';
 import process from 'node:process';
 import { chosenSeed } from '../../packages/verification/sim-host/src/test-choice.ts';
 import { root } from '../check/check.ts';
@@ -45,7 +44,7 @@ async function main(): Promise<void> {
   const choice = makeChoice();
   Object.assign(process.env, { TEST_TIER: name, TEST_SYSTEM_PACKAGES: String(mayInstall) }, choice.variables);
   // See test-e2e/support/programs.ts.
-  if (isWhole && tier.projects.includes('process')) process.env['TEST_BUILT'] ??= 'true';
+  if (isWhole && tier.stages.flat(2).includes('process')) process.env['TEST_BUILT'] ??= 'true';
   say(...choice.lines);
 
   const tallies = nightly === undefined ? await runTier(tier, choice.simulations) : await runParts(nightly);
@@ -84,15 +83,12 @@ function makeChoice(): { variables: Record<string, string>; lines: string[]; sim
   return { variables: { TEST_PROPERTY_SEED: seed }, lines: [line], simulations: [] };
 }
 
-function runTier(
-  { hasChecks, projects, filesPerCore = 1, simulations = [] }: Tier,
-  chosen: string[][],
-): Promise<Tally[]> {
-  if (!isWhole) return runSteps({ hasChecks, tests: selection, simulations: [] });
+function runTier({ hasChecks, stages, simulations = [] }: Tier, chosen: string[][]): Promise<Tally[]> {
+  if (!isWhole) return runSteps({ hasChecks, stages: [[selection]], simulations: [] });
   return runSteps({
     hasChecks,
-    tests: [`--maxWorkers=${filesPerCore * availableParallelism()}`, ...projects.map((each) => `--project=${each}`)],
-    downloadsEarly: projects.includes('process'),
+    stages: stages.map((runs) => runs.map((projects) => projects.map((each) => `--project=${each}`))),
+    preparesPrograms: stages.flat(2).includes('process'),
     simulations: [...simulations, ...chosen],
   });
 }
@@ -108,7 +104,7 @@ function runPart(part: NightlyPart): Promise<Tally[]> {
   process.env['TEST_SLICE'] = slice;
   return runSteps({
     hasChecks,
-    tests: files.length > 0 ? files : undefined,
+    stages: files.length > 0 ? [[files]] : [],
     simulations: simulation ? [simulation] : [],
   });
 }

@@ -3,22 +3,19 @@ import path from 'node:path';
 
 export interface Tier {
   readonly hasChecks: boolean;
-  readonly projects: readonly string[];
-  /** Test files that run at the same time for each core, in a run of the whole tier. Default 1. */
-  readonly filesPerCore?: number;
+  /** The projects of each run of Vitest, in stages. The runs of one stage go side by side, each with a file for each core. */
+  readonly stages: readonly (readonly (readonly string[])[])[];
   /** Runs of the simulator beside the tests, each by its arguments. */
   readonly simulations?: readonly (readonly string[])[];
 }
 
-const QUICK = ['unit', 'sim', 'smoke'];
-const E2E = ['slow', 'process', 'timed'];
-
 export const TIERS: Readonly<Record<string, Tier>> = {
-  quick: { hasChecks: true, projects: QUICK },
-  // Tests of real processes wait for about half of their time.
-  e2e: { hasChecks: false, projects: [...E2E, 'chosen'], filesPerCore: 2, simulations: [['--ci']] },
-  kubernetes: { hasChecks: false, projects: ['kubernetes'] },
-  nightly: { hasChecks: true, projects: [...QUICK, ...E2E, 'kubernetes'] },
+  quick: { hasChecks: true, stages: [[['unit', 'sim', 'smoke']]] },
+  // Tests of real processes wait for about half of their time, and simulated ones use that. More clusters of real processes
+  // at once would not: each costs processor time for as long as it lives, and they miss each other's deadlines.
+  e2e: { hasChecks: false, stages: [[['process'], ['slow', 'chosen']], [['timed']]], simulations: [['--ci']] },
+  kubernetes: { hasChecks: false, stages: [[['kubernetes']]] },
+  nightly: { hasChecks: true, stages: [[['unit', 'sim', 'smoke', 'slow', 'process', 'timed', 'kubernetes']]] },
 };
 
 /** Files that only the nightly tier loads. `NIGHTLY` does not suit them: most download or start something as they load. */
