@@ -42,13 +42,13 @@ describe('console', () => {
       expect(Math.max(value.x + value.width, buttons.x + buttons.width)).toBeLessThan(PHONE.width);
     }
     await page.setViewportSize(DESKTOP);
-    await row.getByRole('button').click();
+    await row.getByRole('button', { name: 'Send back' }).click();
     await shown(page, 'Group archive');
     await expectUsable(page, 'send-back');
     expect(await page.getByRole('dialog').getByRole('button', { name: 'Send back' }).isDisabled()).toBe(true);
     await page.keyboard.press('Escape');
     await client.admin().deleteGroup('archive');
-    await row.getByRole('button').click();
+    await row.getByRole('button', { name: 'Send back' }).click();
     await shown(page, 'Only this queue gets it.');
     await confirm(page.getByRole('dialog'), 'Send back');
     await row.waitFor({ state: 'detached' });
