@@ -1,0 +1,2 @@
+/** Builds what tests of real processes start. */
+export function setup(): Promise<void>;
