@@ -14,13 +14,15 @@ import {
 import type { Backlog, LagPosition } from '@moldau/proto';
 import type { GroupPositions, Position } from './lag-metrics.ts';
 import { NO_RECORD, TIME_UNKNOWN } from './lag-protocol.ts';
-import { LeaderQueries } from './leader-queries.ts';
+import { LeaderQueries, type LogBounds } from './leader-queries.ts';
 
 // Finds the lag of the groups that this broker coordinates, for each scrape and each step of the series.
 //
 //   1. Copy the committed offsets. Groups at the same offset of a partition share one position.
 //   2. Ask each leader for its high watermarks. They are newer than the offsets, so a lag is never too low.
 //   3. Ask it for the timestamps at the positions that lag, the largest lag first, until the time is over.
+//   4. Where it has found no record, ask for the log start again. Records that were deleted between the two questions
+//      would otherwise pass for markers of transactions, and their loss would never be reported.
 //
 // Dormant groups may stay for ever. They get only the room that the others leave, and no timestamps.
 
@@ -164,15 +166,13 @@ export class GroupLag {
     const nowMs = this.#ports.clock.nowMs();
     const untimed: TimedPosition[] = [];
     for (const [index, { state, byOffset }] of partitions.entries()) {
-      const { start = -1, expiringEnd = -1, thinnedEnd, end = -1 } = bounds[index] ?? {};
+      const end = bounds[index]?.end ?? -1;
       if (end < 0) continue;
       const last = this.#last.get(state.topicId)?.get(state.partition)?.byOffset;
       for (const position of byOffset.values()) {
         const before = last?.get(position.offset);
         position.lag = Math.max(0, end - position.offset);
-        position.start = start < 0 ? undefined : start;
-        position.expiringEnd = expiringEnd < 0 ? undefined : expiringEnd;
-        position.thinnedEnd = thinnedEnd;
+        setRetained(position, bounds[index]);
         if (position.lag === 0) position.timestampMs = NO_RECORD;
         else if (before !== undefined && isStillTrue(before, position.lag, nowMs)) {
           position.timestampMs = before.timestampMs;
@@ -186,7 +186,18 @@ export class GroupLag {
       position.timestampMs = timestamps[index] ?? TIME_UNKNOWN;
       if (index < timestamps.length) position.foundMs = nowMs;
     }
+    const empty = untimed.filter(({ timestampMs }) => timestampMs === NO_RECORD);
+    const later = await queries.bounds(empty);
+    for (const [index, position] of empty.entries()) setRetained(position, later[index]);
   }
+}
+
+/** Notes how far retention has come in the partition of a position. */
+function setRetained(position: TimedPosition, bounds: LogBounds | undefined): void {
+  const { start = -1, expiringEnd = -1, thinnedEnd } = bounds ?? {};
+  position.start = start < 0 ? undefined : start;
+  position.expiringEnd = expiringEnd < 0 ? undefined : expiringEnd;
+  position.thinnedEnd = thinnedEnd;
 }
 
 /** Whether a cached timestamp is still valid, so that the leader need not be asked again. */

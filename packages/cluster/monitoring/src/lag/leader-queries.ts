@@ -6,7 +6,7 @@ import { type Backlog, type LagPartition, type LagPosition, LagService } from '@
 const CALL_TIMEOUT_MS = 1_000;
 
 /** The offsets of a partition at its leader. Each is -1 if it is unknown. */
-interface LogBounds {
+export interface LogBounds {
   readonly start: Offset;
   /** Retention will soon delete the records below this offset. */
   readonly expiringEnd: Offset;

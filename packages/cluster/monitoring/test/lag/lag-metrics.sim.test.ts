@@ -1,9 +1,18 @@
-import { type MetricSample, present, pureChecksum, unaryHandler, utf8Encode } from '@moldau/base';
+import {
+  type MetricSample,
+  type Ports,
+  present,
+  pureChecksum,
+  type RpcChannel,
+  unaryHandler,
+  utf8Encode,
+} from '@moldau/base';
 import { GroupWorld } from '@moldau/broker/test-support';
 import { ApiService, CoordinationService, LagService } from '@moldau/proto';
 import { BatchBuilder } from '@moldau/records';
 import { expect, test } from 'vitest';
 import { GroupLag } from '../../src/lag/group-lag.ts';
+import { NO_RECORD } from '../../src/lag/lag-protocol.ts';
 import { LeaderQueries } from '../../src/lag/leader-queries.ts';
 
 const RECORDS = 'kafka_consumergroup_lag';
@@ -234,5 +243,25 @@ test('lag: that of groups beyond their share of the heap is unknown', async () =
   for (const groupId of ['a', 'b', 'c']) await world.settle(world.commit(groups, groupId, 0));
   const lag = new GroupLag(world.client, 1, () => world.controller.image, 30_000);
   expect(await world.settle(lag.measure(groups.progress()))).toMatchObject({ groups: [{}, {}], skipped: 1 });
+  lag.close();
+});
+
+test('lag: records that are deleted during a measurement do not look like markers', async () => {
+  const world = await LagWorld.create('lag deleted meanwhile');
+  await world.append(0, [30, 20, 10]);
+  await world.commitAll('g', [0]);
+  const items = [{ topicId: world.spreadId, partition: 0, beforeOffset: 3 }];
+  const connect: Ports['rpc']['connect'] = (...args) => {
+    const channel = world.client.rpc.connect(...args);
+    const call: RpcChannel['call'] = async (method, ...rest) => {
+      if (Object.is(method, LagService.findRecordTimes))
+        await channel.call(ApiService.deleteRecords, { items, skipsBucket: false, timeoutMs: 1_000 }, LIMITS);
+      return await channel.call(method, ...rest);
+    };
+    return new Proxy(channel, { get: (own, name: 'close' | 'call') => (name === 'call' ? call : own[name].bind(own)) });
+  };
+  const lag = new GroupLag({ ...world.client, rpc: { ...world.client.rpc, connect } }, 1, () => world.controller.image);
+  const { groups } = await world.settle(lag.measure((await world.coordinator('g')).progress()));
+  expect(groups[0]?.topics.get('spread')).toMatchObject([{ offset: 0, lag: 3, timestampMs: NO_RECORD, start: 3 }]);
   lag.close();
 });
