@@ -84,7 +84,7 @@ describe('console', () => {
     await confirm(await openDialog(page, 'Remove nightly'), 'Remove');
     await shown(page, 'No schedules');
     await fill(page, { 'Show jobs': 'Waiting' });
-    await expect.poll(() => rowNames(page), PATIENT).toEqual(['bill-20', expect.stringMatching(/^@0:23:/), 'bills']);
+    await expect.poll(() => rowNames(page), PATIENT).toEqual(['bill-20', expect.stringMatching(/^run-/), 'bills']);
     await confirm(await openDialog(page, 'Resume'), 'Resume');
     const deletion = await openDialog(page, 'Delete', { 'Type bills to confirm': 'bills' });
     await shown(page, '22 unfinished jobs will not run');

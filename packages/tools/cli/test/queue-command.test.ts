@@ -73,7 +73,9 @@ test('queue: a running job is not cancelled, and one that was tried may have sta
 test('queue: schedules are run and removed, and go with their queue', async () => {
   const { schedules } = client.queue(defineQueue('reports', { value }));
   for (const name of ['a', 'b']) await schedules.set(name, { every: '1d', value: name });
-  expect(await items('schedule run reports a')).toEqual([{ name: 'a', jobId: expect.stringMatching(/^@0:0:/) }]);
+  const first = await moldau('schedule run reports a');
+  const id = /--id (\S+)/.exec(first.err)?.[1];
+  expect(await items(`schedule run reports a --id ${id}`)).toEqual([{ name: 'a', jobId: id }]);
   expect((await answer('schedule remove reports a')).code).toBe(0);
   for (const verb of ['run', 'remove'])
     expect(await answer(`schedule ${verb} reports a`)).toMatchObject(refused('RESOURCE_NOT_FOUND'));

@@ -1,4 +1,5 @@
 import type { Schedule, ScheduledJob, ScheduleList } from '@moldau/gateway';
+import { useRef } from 'preact/hooks';
 import { send } from '../api/request.ts';
 import { onTopic } from '../api/rights.ts';
 import { useGet } from '../api/use-load.ts';
@@ -67,9 +68,14 @@ export function Schedules({ queue }: { readonly queue: string }) {
 function Actions({ queue, schedule }: { readonly queue: string; readonly schedule: Schedule }) {
   const name = schedule.schedule_name;
   const body = { schedule_name: name, expected_version: schedule.version };
+  // The id stays until an answer has arrived, so that another attempt sends no second job.
+  const unanswered = useRef<string | undefined>(undefined);
   const run = async (): Promise<string> => {
-    const { job_id } = await send<ScheduledJob>('POST', queuePath(queue, '/schedules:run'), body);
-    return `Sent the job ${job_id}.`;
+    unanswered.current ??= `run-${crypto.getRandomValues(new BigUint64Array(1)).join()}`;
+    const request = { ...body, job_id: unanswered.current };
+    const { job_id, is_duplicate } = await send<ScheduledJob>('POST', queuePath(queue, '/schedules:run'), request);
+    unanswered.current = undefined;
+    return is_duplicate ? `The earlier attempt has sent the job ${job_id}.` : `Sent the job ${job_id}.`;
   };
   const remove = async (): Promise<string> => {
     await send('POST', queuePath(queue, '/schedules:remove'), body);

@@ -1,9 +1,10 @@
 import { type Clock, stringifiable, utf8Encode } from '@moldau/base';
-import { JOB_STAMP, newJobStamp, stampedJobId } from '@moldau/records';
+import { JOB_ID, JOB_STAMP, newJobStamp, partitionOfKey, stampedJobId } from '@moldau/records';
 import { cronWarnings, scheduleTopicOf, tickJob } from '@moldau/schedules';
 import type { BaseClient } from '../../admin/base-client.ts';
 import { checkText } from '../../core/base/checks.ts';
 import { MoldauError } from '../../core/base/errors.ts';
+import { checkJobId } from '../../core/cluster/job-ids.ts';
 import { partsOf } from '../../core/cluster/parts-of.ts';
 import { jobTimeOf } from '../../core/ports/ports.ts';
 import { withOwnBytes } from '../../core/records/record.ts';
@@ -11,7 +12,7 @@ import type { Registrations } from '../../core/typed/registrations.ts';
 import { encodeTypedRecord } from '../../core/typed/typed-record.ts';
 import type { ScheduleStore } from '../schedules/schedule-store.ts';
 import type { ScheduleDescription, ScheduleOptions } from '../schedules/schedule-types.ts';
-import type { DeclaredQueue } from './declared-queue.ts';
+import { checkOptionNames, type DeclaredQueue } from './declared-queue.ts';
 import type { SentJob } from './queue-options.ts';
 import { hasQueue } from './queue-setup.ts';
 import { scheduleSettings } from './schedule-options.ts';
@@ -70,13 +71,17 @@ export class Schedules {
   }
 
   /**
-   * Sends the job of a schedule once, in addition to its ticks.
+   * Sends the job of a schedule once, in addition to its ticks. A repetition with the same `id` sends no second job, as
+   * with `queue.send`.
    *
    * @throws MoldauError RESOURCE_NOT_FOUND, BAD_RECORD if its definition cannot be read, GROUP_ID_NOT_FOUND if the queue was
    * deleted, and like `producer.send`
    */
-  async runNow(name: string): Promise<SentJob> {
+  async runNow(name: string, options: { readonly id?: string | undefined } = {}): Promise<SentJob> {
     checkText('name', name);
+    checkOptionNames('schedules.runNow', options, { names: { id: true } });
+    const { id } = options;
+    if (id !== undefined) checkJobId(id);
     const { client, queue, store } = this.#context;
     const table = await store().table();
     if (!table.has(name))
@@ -91,14 +96,23 @@ export class Schedules {
     // Without a stamp, two calls in one millisecond would be the same tick, and have one id.
     const stamp = newJobStamp(partsOf(client).ports.random);
     const headers = [...job.headers, { name: JOB_STAMP, value: utf8Encode(stamp) }];
+    const named = id === undefined ? undefined : { name: JOB_ID, value: utf8Encode(id) };
+    // Each partition finds only its own duplicates, and a broker sets the time of a job with an id.
+    const record = named
+      ? {
+          ...job,
+          headers: [...headers, named],
+          partition: job.partition ?? partitionOfKey(named.value, partitionCount),
+        }
+      : { ...job, headers, timestamp: tickMs };
     const producer = client.producer({ deliveryTimeoutMs: RUN_TIMEOUT_MS });
     try {
-      const { partition, offset } = await producer.send(topic, { ...job, headers, timestamp: tickMs });
+      const { partition, offset, duplicate } = await producer.send(topic, record);
       return stringifiable({
-        id: stampedJobId({ group: queue, topic }, { partition, offset }, stamp),
+        id: id ?? stampedJobId({ group: queue, topic }, { partition, offset }, stamp),
         partition,
         offset,
-        duplicate: false,
+        duplicate: id === undefined ? false : duplicate,
       });
     } finally {
       await producer.close();

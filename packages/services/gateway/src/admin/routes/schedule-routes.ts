@@ -7,7 +7,7 @@ import type { Route } from '../../app/route.ts';
 import type { RecordDecoder } from '../../decode/record-decoder.ts';
 import { type DecodedRecord, PREVIEW } from '../../decode/shapes.ts';
 import { type AdminScope, adminRoute } from '../admin-route.ts';
-import { type Schedule, ScheduledJob, ScheduleList, ScheduleRequest } from '../shapes/job.ts';
+import { RunScheduleRequest, type Schedule, ScheduledJob, ScheduleList, ScheduleRequest } from '../shapes/job.ts';
 
 const SCHEDULES = '/queues/{queue_id}/schedules';
 
@@ -29,7 +29,7 @@ export function scheduleRoutes(): Route[] {
         path: `${SCHEDULES}:run`,
         id: 'runSchedule',
         summary: 'Send the job of a schedule once, besides its ticks',
-        body: ScheduleRequest,
+        body: RunScheduleRequest,
         response: ScheduledJob,
         subject: ({ body }) => body,
       },
@@ -37,7 +37,8 @@ export function scheduleRoutes(): Route[] {
         const { client, call, path, body } = request;
         await checkVersion(request, body);
         const { schedules } = await findSchedules(client, path.queue_id, call);
-        return { job_id: (await schedules.runNow(body.schedule_name)).id };
+        const { id, duplicate } = await schedules.runNow(body.schedule_name, { id: body.job_id });
+        return { job_id: id, is_duplicate: duplicate === true };
       },
     ),
     adminRoute(

@@ -97,11 +97,21 @@ export type Schedule = z.infer<typeof Schedule>;
 export const ScheduleList = z.object({ data: z.array(Schedule) }).openapi('ScheduleList');
 export type ScheduleList = z.infer<typeof ScheduleList>;
 
-/** `POST ~/queues/{queue_id}/schedules:run` and `schedules:remove` */
+/** `POST ~/queues/{queue_id}/schedules:remove` */
 export const ScheduleRequest = z
   .strictObject({ schedule_name: z.string(), expected_version: z.string().optional() })
   .openapi('ScheduleRequest');
 export type ScheduleRequest = z.infer<typeof ScheduleRequest>;
 
-export const ScheduledJob = z.object({ job_id: z.string() }).openapi('ScheduledJob');
+/** `POST ~/queues/{queue_id}/schedules:run` */
+export const RunScheduleRequest = ScheduleRequest.extend({
+  job_id: z.string().optional().openapi({ description: 'A repetition with the same id sends no second job.' }),
+}).openapi('RunScheduleRequest');
+
+export const ScheduledJob = z
+  .object({
+    job_id: z.string(),
+    is_duplicate: z.boolean().openapi({ description: 'The queue is known to have had a job with this id.' }),
+  })
+  .openapi('ScheduledJob');
 export type ScheduledJob = z.infer<typeof ScheduledJob>;

@@ -81,8 +81,9 @@ function addSchedules(parent: CliCommand): void {
   schedule
     .command('run <queue> <schedule>')
     .description('send the job of a schedule once, besides its ticks')
-    .runs(PREVIEWS, async (context, queue: string, name: string) =>
-      (await load()).runSchedule(context, { queue, name }),
+    .option('--id <id>', 'of the job; a repetition with the same id sends no second one')
+    .runs(PREVIEWS, async (context, queue: string, name: string, { id }) =>
+      (await load()).runSchedule(context, { queue, name }, id),
     );
   schedule
     .command('remove <queue> <schedule>')

@@ -1,3 +1,4 @@
+import { randomBytes } from 'node:crypto';
 import { isDeepStrictEqual } from 'node:util';
 import { changedSchedule, findSchedules, noSchedule } from '@moldau/admin-plans';
 import { MoldauError, type ScheduleDescription } from '@moldau/client';
@@ -34,17 +35,24 @@ export async function listSchedules(context: Context, queue: string): Promise<nu
   return await context.show({ kind: 'ScheduleList', items: all.map(rowOf), columns: SCHEDULE });
 }
 
-export async function runSchedule(context: Context, named: ScheduleName): Promise<number> {
+export async function runSchedule(
+  context: Context,
+  named: ScheduleName,
+  id = `run-${randomBytes(8).toString('hex')}`,
+): Promise<number> {
   const { schedules, all, queue } = await readSchedules(context, named.queue);
   const { name, value, problem } = oneOf(all, named);
   if (value === undefined) throw new MoldauError('BAD_RECORD', `schedule ${name}: ${problem}`);
   const isDry = context.options.dryRun === true;
   if (isDry) context.note('nothing was changed: --dry-run');
-  const jobId = isDry ? null : (await schedules.runNow(name)).id;
+  // The id is told first, because the command may end without an answer.
+  else context.note(`sending the job; a repetition with --id ${id} sends no second one`);
+  const sent = isDry ? undefined : await schedules.runNow(name, { id });
+  if (sent?.duplicate === true) context.note(`nothing was sent: the queue has had the job ${id}`);
   noteStandstill(context, queue);
   return await context.show({
     kind: 'ScheduleRunList',
-    items: [{ name, jobId }],
+    items: [{ name, jobId: sent?.id ?? null }],
     columns: [NAME, { header: 'JOB', value: (row) => row.jobId ?? '' }],
   });
 }
