@@ -7,6 +7,20 @@ export interface Call {
   readonly signal?: AbortSignalLike | undefined;
 }
 
+/** With these, the cluster tells this caller nothing, however often it asks. */
+const UNTOLD =
+  /^(UNKNOWN_TOPIC_OR_PARTITION|INVALID_TOPIC_EXCEPTION|GROUP_ID_NOT_FOUND|UNSUPPORTED_VERSION|\w+_AUTHORIZATION_FAILED)$/;
+
+/** Returns undefined if the item is missing or hidden from the caller. A change then meets its own errors. @throws any other failure */
+export async function ifTold<T>(asking: Promise<T>): Promise<T | undefined> {
+  try {
+    return await asking;
+  } catch (error) {
+    if (error instanceof MoldauError && UNTOLD.test(error.code)) return undefined;
+    throw error;
+  }
+}
+
 /** Returns the result of a call, or its failure. @throws an error that is a bug, and any error after the signal has aborted */
 export async function unlessRejected<T>({ signal }: Call, work: Promise<T>): Promise<T | MoldauError> {
   try {

@@ -6,12 +6,13 @@ import { listValue, plumbingOwner, SINK_OFFSET_PREFIX, STREAMS_OFFSET_PREFIX, un
 import { type Admin, type GroupDescription, MoldauError } from '@moldau/client';
 import { topicOfResentGroup } from '@moldau/records';
 import { scheduleTopicOf } from '@moldau/schedules';
-import type { Call } from './call.ts';
+import { type Call, ifTold } from './call.ts';
 
 export interface StateOwner {
   readonly kind:
     | 'queue'
     | 'dead-letters'
+    | 'failed-jobs'
     | 'streams'
     | 'connector'
     | 'connect'
@@ -21,6 +22,8 @@ export interface StateOwner {
     | 'console';
   /** Of the queue, the dead-letter topic, the application or the group of workers; otherwise empty. */
   readonly name: string;
+  /** For `failed-jobs`: the topic that has them. */
+  readonly topic?: string;
 }
 
 /** A group or topic that somebody is about to reset, empty or delete. */
@@ -29,9 +32,6 @@ interface Target {
   readonly name: string;
 }
 
-/** With these, the cluster tells this caller nothing about an owner. The change itself then meets its own errors. */
-const UNTOLD =
-  /^(UNKNOWN_TOPIC_OR_PARTITION|INVALID_TOPIC_EXCEPTION|GROUP_ID_NOT_FOUND|UNSUPPORTED_VERSION|\w+_AUTHORIZATION_FAILED)$/;
 const SCHEDULES_SUFFIX = scheduleTopicOf('');
 
 /** @throws MoldauError POLICY_VIOLATION if it has an owner */
@@ -52,12 +52,14 @@ export function groupOwner({ groupId, partitions }: GroupDescription): StateOwne
 }
 
 /** Says what a group or topic holds, and how that is changed. The subject of the sentence is left out. */
-export function ownerText({ kind, name }: StateOwner): string {
+export function ownerText({ kind, name, topic }: StateOwner): string {
   switch (kind) {
     case 'queue':
       return `belongs to the queue ${name}: use moldau queue purge ${name}, or moldau queue delete ${name}`;
     case 'dead-letters':
       return `remembers which letters of ${name} were sent back, so that no job runs twice: use moldau dead-letter resend ${name}, or moldau dead-letter discard ${name}`;
+    case 'failed-jobs':
+      return `holds the failed jobs of the queue ${name}, and goes only after that queue: use moldau dead-letter resend ${topic}, or moldau dead-letter discard ${topic}`;
     case 'streams':
       return `belongs to the state of the stream application ${name}, which would count records twice or never: use moldau streams reset ${name}`;
     case 'connector':
@@ -99,6 +101,8 @@ async function findTopicOwner(admin: Admin, topic: string, call: Call): Promise<
     if (owner !== undefined) return owner.kind === 'reserved' ? undefined : { kind: owner.kind, name: owner.name };
   }
   if (listValue(configOf(topic, 'queue.groups') ?? '').includes(topic)) return { kind: 'queue', name: topic };
+  if (configOf(topic, 'errors.deadletterqueue.group.enable') === 'true')
+    return await findLetterOwner(admin, topic, call);
   const queue = topic.endsWith(SCHEDULES_SUFFIX) ? topic.slice(0, -SCHEDULES_SUFFIX.length) : '';
   return queue === '' ? undefined : await findQueueOwner(admin, queue, call);
 }
@@ -108,11 +112,13 @@ async function findQueueOwner(admin: Admin, name: string, call: Call): Promise<S
   return queue?.declaredTopics.length ? { kind: 'queue', name } : undefined;
 }
 
-async function ifTold<T>(asking: Promise<T>): Promise<T | undefined> {
-  try {
-    return await asking;
-  } catch (error) {
-    if (error instanceof MoldauError && UNTOLD.test(error.code)) return undefined;
-    throw error;
+/** A queue's former dead-letter topic, and that of a deleted queue, get no more letters, and belong to nobody. */
+async function findLetterOwner(admin: Admin, topic: string, call: Call): Promise<StateOwner | undefined> {
+  for (const { groupId: name } of (await ifTold(admin.describeQueues('all', call))) ?? []) {
+    // Each group alone, so that one that is denied hides no other.
+    const [described] = (await ifTold(admin.describeConfigs([{ type: 'group', name }], call))) ?? [];
+    if (described?.entries.some((entry) => entry.name === 'errors.deadletterqueue.topic.name' && entry.value === topic))
+      return { kind: 'failed-jobs', name, topic };
   }
+  return undefined;
 }

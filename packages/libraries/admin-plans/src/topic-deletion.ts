@@ -4,7 +4,7 @@ import { conflictText, counted, durationText } from '@moldau/base';
 import { type Admin, MoldauError, type TopicDescription, type TopicStorage } from '@moldau/client';
 import { topicDeletionProblem } from '@moldau/metadata';
 import { TIERING, UNDELETE_CONFIG } from '@moldau/settings';
-import { type Call, unlessRejected } from './call.ts';
+import { type Call, ifTold, unlessRejected } from './call.ts';
 
 const COPY_DISABLE = 'remote.log.copy.disable';
 const COPIES = 'Copies in restore points and forks stay until those are deleted';
@@ -73,14 +73,14 @@ async function fatesOf(
   if (topics.length === 0) return [];
   const names = topics.map(({ name }) => name);
   const targets = names.map((name) => ({ type: 'topic', name }) as const);
-  const described = await ifTold(call, admin.describeConfigs(targets, call));
+  const described = await ifTold(admin.describeConfigs(targets, call));
   const configs = new Map(described?.map(({ name, entries }) => [name, entries]));
   const inForce = (topic: string, config: string) => configs.get(topic)?.find(({ name }) => name === config)?.value;
   const tiered = names.filter((name) => inForce(name, TIERING) === 'true');
   // The configs list the time only if it is set. The storage always has it, but needs a right on the cluster and gRPC.
-  const storage = tiered.length === 0 ? undefined : await ifTold(call, admin.describeStorage(tiered, call));
+  const storage = tiered.length === 0 ? undefined : await unlessRejected(call, admin.describeStorage(tiered, call));
   return topics.map(({ name, topicId }) => {
-    const stored = storage?.topics.find((each) => each.name === name);
+    const stored = storage instanceof MoldauError ? undefined : storage?.topics.find((each) => each.name === name);
     return { name, topicId, ...(configs.has(name) ? fateOf((config) => inForce(name, config), stored) : UNKNOWN) };
   });
 }
@@ -130,14 +130,11 @@ function withoutUploads(stored: TopicStorage | undefined, time: string): Fate {
 async function amountIn(admin: Admin, topics: readonly TopicDescription[], call: Call): Promise<string> {
   const partitions = topics.reduce((sum, topic) => sum + topic.partitions.length, 0);
   const names = topics.map(({ name }) => name);
-  const usages = (await ifTold(call, admin.describeTopicUsage(names, { ...call, withRecords: true }))) ?? [];
+  // A broker that is down must not keep a topic from being deleted.
+  const told = await unlessRejected(call, admin.describeTopicUsage(names, { ...call, withRecords: true }));
+  const usages = told instanceof MoldauError ? [] : told;
   const counts = usages.flatMap((usage) => usage.partitions.flatMap(({ records }) => records ?? []));
   if (counts.length < partitions) return `${counted(partitions, 'partition')}; the number of records is unknown`;
   const records = counts.reduce((sum, { count }) => sum + count, 0n);
   return `${counted(partitions, 'partition')}, ${counts.every(({ isExact }) => isExact) ? '' : 'up to '}${counted(records, 'record')}`;
-}
-
-async function ifTold<T>(call: Call, answer: Promise<T>): Promise<T | undefined> {
-  const told = await unlessRejected(call, answer);
-  return told instanceof MoldauError ? undefined : told;
 }

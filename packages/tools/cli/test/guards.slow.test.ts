@@ -95,6 +95,19 @@ describe('internal state', () => {
     expect((await ask('POST', `${letters}:resend`, range(0, 3))).json).toMatchObject({ sent_count: 2 });
   });
 
+  test('the dead-letter topic of a queue is left to dead-letter, until the queue has another or is deleted', async () => {
+    await failedQueue('fines', ['a']);
+    const advice = 'moldau dead-letter discard dlq.fines';
+    for (const line of ['topic delete dlq.fines', 'topic delete-records dlq.fines --before end'])
+      expect((await moldau(`${line} -y`)).err).toContain(advice);
+    expect(await ask('DELETE', '/topics/dlq.fines')).toMatchObject(refusal(400, advice));
+    await client.ensureQueue(defineQueue('fines', { value, deadLetterTopic: 'dlq.other' }), { force: true });
+    await expect.poll(() => moldau('topic delete dlq.fines -y'), PATIENT).toMatchObject({ code: 0 });
+    expect((await moldau('topic delete dlq.other -y')).err).toContain('the queue fines');
+    await expect.poll(() => moldau('queue delete fines -y'), PATIENT).toMatchObject({ code: 0 });
+    await expect.poll(() => moldau('topic delete dlq.other -y'), PATIENT).toMatchObject({ code: 0 });
+  });
+
   test('the group and the topics of a stream application are left to streams reset', async () => {
     const configs = { 'cleanup.policy': 'compact', 'segment.bytes': '67108864' };
     await admin.createTopics([
@@ -180,6 +193,17 @@ describe('a change names its state', () => {
     const removal = { schedule_name: 'tick', expected_version: version };
     expect(await ask('POST', '/queues/late/schedules:remove', removal)).toMatchObject(refusal(409, 'another job'));
   });
+});
+
+test('run a schedule: requests with one id send one job', async () => {
+  const queue = client.queue(defineQueue('sweeps', { value, partitions: 4 }));
+  await queue.schedules.set('daily', { every: '1d', value: 'job' });
+  const run = async () =>
+    (await ask('POST', '/queues/sweeps/schedules:run', { schedule_name: 'daily', job_id: 'once' })).json;
+  const answers = await Promise.all([run(), run(), run()]);
+  expect(answers.map(({ is_duplicate }) => is_duplicate).sort()).toEqual([false, true, true]);
+  expect((await moldau('queue schedule run sweeps daily --id once')).err).toContain('nothing was sent');
+  expect((await queue.jobs()).jobs).toMatchObject([{ id: 'once' }]);
 });
 
 test('dead letters: one is discarded once, and is not sent back with the others', async () => {
