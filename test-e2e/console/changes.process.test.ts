@@ -33,13 +33,18 @@ describe('console changes', () => {
 
     await visit(page, '/topics/orders/configs');
     await shown(page, '1 h 30 min');
-    await confirm(await openDialog(page, 'Edit retention.bytes', { Value: '9223372036854775806' }), 'Save');
+    await openDialog(page, 'Edit retention.bytes', { Value: '1MiB' });
+    await shown(page, 'the oldest records of each partition beyond 1');
+    await fill(dialog, { Value: '9223372036854775806' });
+    await confirm(dialog, 'Save');
     await shown(page, '9223372036854775806');
     await confirm(await openDialog(page, 'Reset retention.ms'), 'Reset');
     await page.getByRole('row', { name: /^retention\.ms .*Default/ }).waitFor();
 
     await visit(page, '/topics/orders/partitions');
-    await confirm(await openDialog(page, 'Add partitions', { 'New total': '3' }), 'Add');
+    await openDialog(page, 'Add partitions', { 'New total': '3' });
+    await shown(page, 'overtake its earlier ones');
+    await confirm(dialog, 'Add');
     await shown(page, 'Partition 2');
     await send('orders', 5);
     await openDialog(page, 'Delete records', { 'Type orders to confirm': 'orders' });
@@ -341,7 +346,9 @@ describe('console changes', () => {
     await dialog.getByRole('row', { name: /^moved 0 1 2 / }).waitFor();
     await confirm(dialog, 'Start');
     await page.getByRole('progressbar', { name: 'Progress of moved/0' }).waitFor();
-    await confirm(await openDialog(page, 'Undo the move of moved/0'), 'Undo');
+    await openDialog(page, 'Undo the move of moved/0');
+    await shown(page, 'deletes 1 new replica at once');
+    await confirm(dialog, 'Undo');
     await shown(page, 'No partition is moving');
     await until(
       'only broker 1 has the partition',

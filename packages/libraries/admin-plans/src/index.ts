@@ -1,6 +1,7 @@
 export { silentVoters, VOTER_SILENT_MS } from '@moldau/metadata';
 export { accessRule, aclsApplyingTo } from './access.ts';
 export { type Call, unlessRejected } from './call.ts';
+export { configLosses, planConfigLosses } from './config-losses.ts';
 export { diagnose } from './diagnose.ts';
 export { planFactor } from './factor-plan.ts';
 export {
@@ -30,8 +31,9 @@ export {
   targetOf,
   wholeUnits,
 } from './move-plans.ts';
-export { alterMoves, moveRequestOf, moveWarnings, setMoveRate } from './moves.ts';
+export { alterMoves, cancelEffect, moveRequestOf, moveWarnings, setMoveRate } from './moves.ts';
 export { offsetRanges } from './offset-ranges.ts';
+export { addPartitions, GROWTH_EFFECTS } from './partition-growth.ts';
 export { ranksOf, unpreferredPartitions } from './preferred-leaders.ts';
 export { deleteQueue, planQueueDeletion } from './queue-deletion.ts';
 export { planQueuePurge, purgeQueue } from './queue-purge.ts';
@@ -50,4 +52,4 @@ export { recordLossText, topicsForRecordDeletion } from './record-deletion.ts';
 export { type Copy, type CopySize, copyOf, sumOf, withSizes } from './replica-sizes.ts';
 export { commitsOf, planSeek, type Seek, type SeekTarget, type WantedSeek } from './seek-plan.ts';
 export { groupOwner, ownerText, refuseOwned } from './state-owners.ts';
-export { deletePlannedTopics, planTopicDeletion } from './topic-deletion.ts';
+export { deletePlannedTopics, planTopicDeletion, purgeLossText } from './topic-deletion.ts';

@@ -1,3 +1,4 @@
+import { counted } from '@moldau/base';
 import { type Admin, type MoldauError, PartialFailureError, type PartitionMove, partitionKey } from '@moldau/client';
 import { REASSIGNMENT_RATE } from '@moldau/settings';
 import type { Call } from './call.ts';
@@ -22,6 +23,15 @@ export function moveWarnings(moves: readonly PlannedMove[]): string[] {
       ? `only one copy of ${who} remains: its records cannot be used while that broker is down, and are lost with its disk`
       : `only ${copies} copies of ${who} remain, which is fewer than now`;
   });
+}
+
+/** Returns the sentences on what a cancellation does. @param moves from `planCancel` */
+export function cancelEffect(moves: readonly PlannedMove[]): string {
+  if (moves.length === 0) return 'none of these partitions is being reassigned';
+  const copies = moves.reduce((sum, { removing }) => sum + removing.length, 0);
+  const deleted =
+    copies === 0 ? '' : `, and deletes ${counted(copies, 'new replica')} at once. Another move copies from the start`;
+  return `this returns ${counted(moves.length, 'partition')} to the earlier replicas${deleted}`;
 }
 
 /** Starts or cancels moves, and reports each one that is refused. @throws an error that concerns all of them */

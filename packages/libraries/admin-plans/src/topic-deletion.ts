@@ -1,7 +1,7 @@
 /** Plans the deletion of topics: what goes, and what an undelete can bring back. */
 
-import { conflictText, counted, durationText } from '@moldau/base';
-import { type Admin, MoldauError, type TopicDescription, type TopicStorage } from '@moldau/client';
+import { bytesText, conflictText, counted, durationText } from '@moldau/base';
+import { type Admin, type DeletedTopic, MoldauError, type TopicDescription, type TopicStorage } from '@moldau/client';
 import { topicDeletionProblem } from '@moldau/metadata';
 import { TIERING, UNDELETE_CONFIG } from '@moldau/settings';
 import { type Call, ifTold, unlessRejected } from './call.ts';
@@ -63,6 +63,13 @@ export async function deletePlannedTopics(
   }
   const topics = planned.map(({ name, topicId }) => ({ name, expectedTopicId: topicId }));
   await admin.deleteTopics(topics, call);
+}
+
+/** Returns the sentences on what the purge of deleted topics loses. */
+export function purgeLossText(topics: readonly DeletedTopic[]): string {
+  const names = [...new Set(topics.map(({ name }) => name))].join(', ');
+  const bytes = bytesText(topics.reduce((sum, topic) => sum + topic.bytes, 0));
+  return `this gives up ${counted(topics.length, 'deleted topic')} (${names}; ${bytes}). It cannot be undone. The bucket frees the records within two days, unless restore points or forks have them`;
 }
 
 async function fatesOf(

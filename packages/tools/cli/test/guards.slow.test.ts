@@ -195,6 +195,18 @@ describe('a change names its state', () => {
   });
 });
 
+test('previews: the gateway and a dry run say the same of a lower retention and of more partitions', async () => {
+  await cluster.createTopic('kept', { partitions: 1, configs: { 'retention.ms': '-1' } });
+  const lower = (await ask('POST', '/topics/kept/configs:plan', { data: [{ name: 'retention.ms', value: '1h' }] }))
+    .json;
+  expect(lower.effects).toEqual([expect.stringContaining('older than 60 min')]);
+  expect((await moldau('topic config set kept retention.ms=1h --dry-run')).err).toContain(lower.effects[0]);
+  const grown = (await ask('PATCH', '/topics/kept', { partitions_count: 2, validate_only: true })).json;
+  expect((await moldau('topic add-partitions kept --to 2 --dry-run')).err).toContain(grown.effects.join('\n'));
+  expect((await ask('GET', '/topics/kept')).json.partitions_count).toBe(1);
+  expect((await ask('GET', '/topics/kept/configs/retention.ms')).json.value).toBe('-1');
+});
+
 test('run a schedule: requests with one id send one job', async () => {
   const queue = client.queue(defineQueue('sweeps', { value, partitions: 4 }));
   await queue.schedules.set('daily', { every: '1d', value: 'job' });

@@ -30,7 +30,7 @@ test('units: Kafka clients see numbers, and a cluster file with the same units c
 
 test('units: the request has the number, which brokers without units understand', async () => {
   const cluster = new ScriptedCluster();
-  cluster.onChange = () => ({ metadataOffset: 2, outcomes: [{ errorCode: 0, message: '' }] });
+  cluster.onChange = () => ({ metadataOffset: 2, outcomes: [{ errorCode: 0, message: '' }], resources: [] });
   expect((await cluster.run(['cluster', 'config', 'set', 'log.retention.bytes=1GB'])).out).toContain('1000000000');
-  expect(cluster.changes[0]?.[1]).toMatchObject({ changes: [{ value: '1000000000' }] });
+  expect(cluster.changes.at(-1)?.[1]).toMatchObject({ changes: [{ value: '1000000000' }] });
 });

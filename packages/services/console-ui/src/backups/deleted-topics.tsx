@@ -10,6 +10,7 @@ import { Name } from '../parts/name.tsx';
 import { Empty, Loaded, Note } from '../parts/states.tsx';
 import { Table } from '../parts/table.tsx';
 import { formatBytes, formatTime } from '../text/format.ts';
+import { sentence } from '../text/visible.ts';
 import { showMadeTopic } from './made-topic.tsx';
 
 /** The table of deleted topics that can still be undeleted. */
@@ -125,10 +126,8 @@ function Purge({ topic, onClose }: { readonly topic: DeletedTopicData; readonly 
       onSubmit={purge}
       onClose={onClose}
     >
-      <p>
-        It was deleted at {formatTime(topic.deleted_ms)}. After a purge, Undelete cannot bring it back. This cannot be
-        undone. Its records are deleted from the bucket within two days, unless restore points or forks still use them.
-      </p>
+      <p>It was deleted at {formatTime(topic.deleted_ms)}.</p>
+      <Note tone="warn">{sentence(topic.purge_loss)}.</Note>
     </FormDialog>
   );
 }

@@ -1,14 +1,15 @@
 import { withoutUnit } from '@moldau/base';
 import type { AlterConfigsRequest, ConfigData, ResourceList } from '@moldau/gateway';
+import type { ComponentProps } from 'preact';
 import { useState } from 'preact/hooks';
-import { send } from '../api/request.ts';
+import { call, send } from '../api/request.ts';
 import { type Needs, onCluster, useMay } from '../api/rights.ts';
 import { useGet } from '../api/use-load.ts';
 import { Badge } from '../parts/badge.tsx';
-import { ConfirmButton } from '../parts/confirm-button.tsx';
-import { ChangeButton, FormDialog } from '../parts/dialog.tsx';
+import { ChangeButton } from '../parts/dialog.tsx';
 import { Documentation } from '../parts/documentation.tsx';
 import { CheckField, TextField } from '../parts/fields.tsx';
+import { PlannedDialog } from '../parts/planned-dialog.tsx';
 import { Empty, Loaded, Note } from '../parts/states.tsx';
 import { Table } from '../parts/table.tsx';
 import { formatBytes, formatDuration, NONE } from '../text/format.ts';
@@ -24,8 +25,8 @@ const SOURCES: Readonly<Record<ConfigData['source'], string>> = {
   UNKNOWN: 'Unknown',
 };
 
-/** Configs that decide which records the brokers delete. */
-const DELETING = /retention\.|cleanup\.policy$/;
+type ConfigChange = AlterConfigsRequest['data'][number];
+type Changing = Pick<ComponentProps<typeof PlannedDialog>, 'inputs' | 'plan' | 'onSubmit'>;
 
 interface ConfigsTableProps {
   readonly path: string;
@@ -43,29 +44,37 @@ export function ConfigsTable({ path, owner, ownSource, needs = onCluster('ALTER_
   const mayChange = useMay(needs);
   const [changedOnly, setChangedOnly] = useState(false);
   /** Names the config as it was shown. One that is not listed was not set, and the value of a secret is not known. */
-  const alter = (change: AlterConfigsRequest['data'][number]): Promise<void> => {
+  const alter = (change: ConfigChange): Promise<void> => {
     const shown = load.data?.data.find(({ name }) => name === change.name);
     const expected = !shown?.is_sensitive && { expected_value: shown?.source === ownSource ? shown.value : null };
     return send('POST', `${path}:alter`, { data: [{ ...change, ...expected }], expected_topic_id: shown?.topic_id });
   };
+  /** Returns what a dialog needs to plan and make a change. */
+  const changing = (change: ConfigChange, done: string): Changing => ({
+    inputs: [path, change.name, change.value ?? ''],
+    plan: (signal) => call(`${path}:plan`, { method: 'POST', body: { data: [change] }, signal }),
+    onSubmit: () => alter(change).then(() => done),
+  });
   const edit = (config: ConfigData | undefined) => (close: () => void) => (
-    <EditConfig config={config} owner={owner} alter={alter} onClose={close} />
+    <EditConfig config={config} owner={owner} changing={changing} onClose={close} />
+  );
+  const reset = (name: string) => (close: () => void) => (
+    <PlannedDialog
+      title={`Reset ${name}?`}
+      submit="Reset"
+      {...changing({ name, operation: 'DELETE' }, `Reset ${name}.`)}
+      onClose={close}
+    >
+      <p>The value for {owner} is removed, and the default applies at once.</p>
+    </PlannedDialog>
   );
   const rank = ({ source }: ConfigData): number => (source === ownSource ? 0 : source === 'DEFAULT_CONFIG' ? 2 : 1);
   const actions = (config: ConfigData) => (
     <>
       {config.source === ownSource && (
-        <ConfirmButton
-          needs={needs}
-          look="quiet"
-          text="Reset"
-          label={`Reset ${config.name}`}
-          question={`Reset ${config.name}?`}
-          onConfirm={() => alter({ name: config.name, operation: 'DELETE' }).then(() => `Reset ${config.name}.`)}
-        >
-          The value for {owner} is removed, and the default applies at once.
-          {DELETING.test(config.name) && ' The brokers delete the records that the default does not keep.'}
-        </ConfirmButton>
+        <ChangeButton needs={needs} look="quiet" label={`Reset ${config.name}`} dialog={reset(config.name)}>
+          Reset
+        </ChangeButton>
       )}
       <ChangeButton needs={needs} look="quiet" label={`Edit ${config.name}`} dialog={edit(config)}>
         Edit
@@ -161,18 +170,18 @@ function meaningOf(name: string, value: string): string | undefined {
 interface EditConfigProps {
   readonly config: ConfigData | undefined;
   readonly owner: string;
-  readonly alter: (change: AlterConfigsRequest['data'][number]) => Promise<void>;
+  readonly changing: (change: ConfigChange, done: string) => Changing;
   readonly onClose: () => void;
 }
 
-function EditConfig({ config, owner, alter, onClose }: EditConfigProps) {
+function EditConfig({ config, owner, changing, onClose }: EditConfigProps) {
   const [name, setName] = useState(config?.name ?? '');
   const [value, setValue] = useState(config?.value ?? '');
   return (
-    <FormDialog
+    <PlannedDialog
       title={`Set ${config?.name ?? 'a config'} for ${owner}`}
       submit="Save"
-      onSubmit={() => alter({ name, value }).then(() => `Saved ${name}.`)}
+      {...changing({ name, value }, `Saved ${name}.`)}
       onClose={onClose}
     >
       {config === undefined ? (
@@ -189,9 +198,6 @@ function EditConfig({ config, owner, alter, onClose }: EditConfigProps) {
         value={value}
         onChange={setValue}
       />
-      {DELETING.test(name) && (
-        <Note tone="warn">The brokers delete the records that the new value does not keep. This cannot be undone.</Note>
-      )}
-    </FormDialog>
+    </PlannedDialog>
   );
 }

@@ -1,14 +1,14 @@
 import type { CancelRequest, PartialList, PartitionOutcomes, ReassignmentProgress } from '@moldau/gateway';
 import { countDone } from '../api/outcomes.ts';
-import { CLUSTER, send } from '../api/request.ts';
+import { CLUSTER, call, send } from '../api/request.ts';
 import { useMay } from '../api/rights.ts';
 import { useGet } from '../api/use-load.ts';
-import { ConfirmButton } from '../parts/confirm-button.tsx';
 import { ChangeButton } from '../parts/dialog.tsx';
 import { Gaps } from '../parts/gaps.tsx';
 import { Meter } from '../parts/meter.tsx';
 import { Name } from '../parts/name.tsx';
 import { Page } from '../parts/page.tsx';
+import { PlannedDialog } from '../parts/planned-dialog.tsx';
 import { Replicas } from '../parts/replicas.tsx';
 import { Empty, Loaded } from '../parts/states.tsx';
 import { Table } from '../parts/table.tsx';
@@ -17,7 +17,6 @@ import { formatBytes, NONE } from '../text/format.ts';
 import { Reassign } from './reassign.tsx';
 
 const PROGRESS_POLL_MS = 2_000;
-const AFTER_CANCEL = 'The replicas that were being added are deleted, and the earlier ones stay. No record is lost.';
 
 /** The page of the partitions that are being reassigned now. */
 export function ReassignmentsPage() {
@@ -53,9 +52,12 @@ function Moves({ moves }: { readonly moves: readonly ReassignmentProgress[] }) {
       sortBy="Partition"
       tools={
         moves.length > 1 && (
-          <ConfirmButton danger text="Undo all" question="Undo all moves?" onConfirm={() => cancel(moves)}>
-            {AFTER_CANCEL}
-          </ConfirmButton>
+          <ChangeButton
+            danger
+            dialog={(close) => <Undo title="Undo all moves?" submit="Undo all" moves={moves} onClose={close} />}
+          >
+            Undo all
+          </ChangeButton>
         )
       }
       empty={
@@ -104,16 +106,16 @@ function Moves({ moves }: { readonly moves: readonly ReassignmentProgress[] }) {
           title: 'Actions',
           kind: 'actions',
           cell: (move) => (
-            <ConfirmButton
+            <ChangeButton
               look="quiet"
               danger
-              text="Undo"
               label={`Undo the move of ${nameOf(move)}`}
-              question={`Undo the move of ${nameOf(move)}?`}
-              onConfirm={() => cancel([move])}
+              dialog={(close) => (
+                <Undo title={`Undo the move of ${nameOf(move)}?`} submit="Undo" moves={[move]} onClose={close} />
+              )}
             >
-              {AFTER_CANCEL}
-            </ConfirmButton>
+              Undo
+            </ChangeButton>
           ),
         },
       ]}
@@ -130,8 +132,16 @@ function shareOf({ size_bytes, left_bytes, adding_replicas }: ReassignmentProgre
   return totalBytes === 0 || left_bytes === null ? undefined : 1 - left_bytes / totalBytes;
 }
 
-/** Cancels exactly the moves that were shown. */
-async function cancel(moves: readonly ReassignmentProgress[]): Promise<string> {
+interface UndoProps {
+  readonly title: string;
+  readonly submit: string;
+  readonly moves: readonly ReassignmentProgress[];
+  readonly onClose: () => void;
+}
+
+/** The dialog that cancels exactly the moves that were shown. */
+function Undo({ moves, ...dialog }: UndoProps) {
+  const path = `${CLUSTER}/reassignments:cancel`;
   const partitions: CancelRequest['partitions'] = moves.map(
     ({ topic_name, partition_id, topic_id, target_replicas }) => ({
       topic_name,
@@ -140,5 +150,15 @@ async function cancel(moves: readonly ReassignmentProgress[]): Promise<string> {
       expected_replicas: target_replicas,
     }),
   );
-  return `Undid the move of ${countDone(await send<PartitionOutcomes>('POST', `${CLUSTER}/reassignments:cancel`, { partitions }))}.`;
+  return (
+    <PlannedDialog
+      {...dialog}
+      danger
+      inputs={[path, JSON.stringify(partitions)]}
+      plan={(signal) => call(path, { method: 'POST', body: { partitions, validate_only: true }, signal })}
+      onSubmit={async () =>
+        `Undid the move of ${countDone(await send<PartitionOutcomes>('POST', path, { partitions }))}.`
+      }
+    />
+  );
 }

@@ -1,16 +1,17 @@
 import type { PartitionSummary, TopicDetail } from '@moldau/gateway';
 import { useState } from 'preact/hooks';
 import { knownAtMs } from '../api/last-known.ts';
-import { send } from '../api/request.ts';
+import { call, send } from '../api/request.ts';
 import { onTopic } from '../api/rights.ts';
 import { SEARCH_DEFAULTS, searchLink } from '../api/search-query.ts';
 import { topicPath } from '../api/topic-paths.ts';
 import { useGet } from '../api/use-load.ts';
-import { ChangeButton, FormDialog } from '../parts/dialog.tsx';
+import { ChangeButton } from '../parts/dialog.tsx';
 import { TextField } from '../parts/fields.tsx';
 import { Gaps } from '../parts/gaps.tsx';
+import { PlannedDialog } from '../parts/planned-dialog.tsx';
 import { type Mark, Replicas, SyncState } from '../parts/replicas.tsx';
-import { Loaded, Note } from '../parts/states.tsx';
+import { Loaded } from '../parts/states.tsx';
 import { Stat, Stats } from '../parts/stats.tsx';
 import { Table } from '../parts/table.tsx';
 import { Reassign } from '../reassignments/reassign.tsx';
@@ -157,13 +158,27 @@ function markOf(partition: PartitionSummary, id: number): Mark | undefined {
 
 function AddPartitions({ topic, onClose }: { readonly topic: TopicDetail; readonly onClose: () => void }) {
   const [total, setTotal] = useState(String(topic.partitions_count + 1));
+  const path = topicPath(topic.topic_name);
+  const request = () => ({
+    partitions_count: wholeOf('New total', total, topic.partitions_count + 1),
+    expected_topic_id: topic.topic_id,
+  });
   const grow = async (): Promise<string> => {
-    const partitions_count = wholeOf('New total', total, topic.partitions_count + 1);
-    await send('PATCH', topicPath(topic.topic_name), { partitions_count, expected_topic_id: topic.topic_id });
-    return `The topic has ${pluralize(partitions_count, 'partition')} now.`;
+    const body = request();
+    await send('PATCH', path, body);
+    return `The topic has ${pluralize(body.partitions_count, 'partition')} now.`;
   };
   return (
-    <FormDialog title={`Add partitions to ${topic.topic_name}`} submit="Add" onSubmit={grow} onClose={onClose}>
+    <PlannedDialog
+      title={`Add partitions to ${topic.topic_name}`}
+      submit="Add"
+      inputs={[path, total]}
+      plan={async (signal) =>
+        await call(path, { method: 'PATCH', body: { ...request(), validate_only: true }, signal })
+      }
+      onSubmit={grow}
+      onClose={onClose}
+    >
       <TextField
         label="New total"
         type="whole"
@@ -172,10 +187,6 @@ function AddPartitions({ topic, onClose }: { readonly topic: TopicDetail; readon
         value={total}
         onChange={setTotal}
       />
-      <Note tone="warn">
-        New records of a key may go to another partition than its earlier ones, which breaks their order. Partitions
-        cannot be removed.
-      </Note>
-    </FormDialog>
+    </PlannedDialog>
   );
 }

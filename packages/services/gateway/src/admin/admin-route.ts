@@ -58,19 +58,21 @@ interface Definition<Path extends string, Query, Body, Answer>
   readonly response?: z.ZodType<Answer>;
   /** Whether success is 201 instead of 200 or 204. */
   readonly creates?: true;
+  /** Whether it changes nothing, although it is no GET. */
+  readonly onlyPlans?: true;
   /** What a change concerns besides its path, for an audit log. It must not contain a secret. */
   subject?(request: { readonly query: Query; readonly body: Body }): unknown;
 }
 
-/** Returns a route below a cluster. Each method but GET is a change, unless its body has `validate_only`. */
+/** Returns a route below a cluster. Each method but GET is a change, unless it only plans, or its body has `validate_only`. */
 export function adminRoute<Path extends string, Query = unknown, Body = unknown, Answer = void>(
-  { creates, subject, ...definition }: Definition<Path, Query, Body, Answer>,
+  { creates, onlyPlans, subject, ...definition }: Definition<Path, Query, Body, Answer>,
   handle: (request: AdminRequest<Path, Query, Body>) => Promise<NoInfer<Answer>>,
 ): Route {
   type Checked = AdminRequest<Path, Query, Body>;
   const inPath = Object.entries(PATH_VALUES).filter(([name]) => definition.path.includes(`{${name}}`));
   const freeName = FREE_NAMES.find((name) => definition.path.includes(`{${name}}`));
-  const changes = definition.method !== 'get';
+  const changes = definition.method !== 'get' && onlyPlans === undefined;
   const whole: RouteDefinition<z.ZodObject> = {
     ...definition,
     path: `/v3/clusters/{cluster_id}${definition.path}`,

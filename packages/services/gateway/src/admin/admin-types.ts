@@ -7,7 +7,7 @@ export type * from './shapes/group.ts';
 export type * from './shapes/job.ts';
 export type * from './shapes/placement.ts';
 export type * from './shapes/queue.ts';
-export type { Gap, PartialList, PartitionOutcomes, ResourceList } from './shapes/resource.ts';
+export type { Gap, PartialList, PartitionOutcomes, PlannedEffects, ResourceList } from './shapes/resource.ts';
 export type * from './shapes/series.ts';
 export type * from './shapes/topic.ts';
 export type * from './shapes/transaction.ts';

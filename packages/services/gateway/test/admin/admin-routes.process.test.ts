@@ -107,7 +107,11 @@ describe.each(['grpc', 'kafka'] as const)('admin routes over %s', (protocol) => 
     await soon(`${path}/${name}`).toMatchObject({ value: '900000001', source, is_default: false });
     await api.ok('POST', `${path}:alter`, { data: [{ name, value: '900000002' }] });
     await api.ok('POST', `${path}:alter`, { data: [{ name, value: '900000003' }], validate_only: true });
-    expect(await api.ask('POST', `${path}:alter`, { data: [{ name, value: 'soon' }] })).toMatchObject({ status: 400 });
+    await api.ok('POST', `${path}:plan`, { data: [{ name, value: '900000004' }] });
+    for (const verb of ['alter', 'plan'])
+      expect(await api.ask('POST', `${path}:${verb}`, { data: [{ name, value: 'soon' }] })).toMatchObject({
+        status: 400,
+      });
     expect((await api.ask('POST', `${path}:alter`, { data: [{ name }] })).json.message).toContain('has no value');
     expect(await api.ask('POST', `${path}:other`, { data: [] })).toMatchObject({ status: 404 });
     const set = { data: expect.arrayContaining([expect.objectContaining({ name, value: '900000002' })]) };
@@ -387,6 +391,8 @@ describe.each(['grpc', 'kafka'] as const)('admin routes over %s', (protocol) => 
     });
     await soon(`/topics/${topic_name}/partitions/-/reassignment`).toMatchObject({ data: [{ removing_replicas: [2] }] });
     await soon(`/topics/${topic_name}/partitions/0/reassignment`).toMatchObject({ adding_replicas: [3] });
+    const undoing = await api.ok('POST', '/reassignments:cancel', { partitions: 'all', validate_only: true });
+    expect(undoing.effects).toEqual([expect.stringContaining('returns 1 partition to the earlier replicas')]);
     expect((await api.ok('POST', '/reassignments:cancel', { partitions: 'all' })).data).toEqual([
       { ...partition, error: null },
     ]);

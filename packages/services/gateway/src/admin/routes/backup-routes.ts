@@ -1,6 +1,7 @@
 // Only the command line reaches the folders of other clusters, because this server's masks say nothing about their
 // topics.
 
+import { purgeLossText } from '@moldau/admin-plans';
 import { unixMsProblem } from '@moldau/base';
 import { type MadeTopic, MoldauError } from '@moldau/client';
 import { HttpError } from '@moldau/http';
@@ -94,6 +95,7 @@ export function backupRoutes(): Route[] {
             size_bytes: topic.bytes,
             has_group_offsets: topic.hasGroupOffsets,
             omissions: [...topic.omissions],
+            purge_loss: purgeLossText([topic]),
           })),
         ),
     ),

@@ -1,14 +1,20 @@
-/** The configs of the cluster, of brokers and of topics have the same five routes. */
+/** The configs of the cluster, of brokers and of topics have the same routes. */
 
-import { unlessRejected } from '@moldau/admin-plans';
-import { type BrokerDescription, type ConfigDescription, type ConfigTarget, MoldauError } from '@moldau/client';
+import { planConfigLosses, unlessRejected } from '@moldau/admin-plans';
+import {
+  type BrokerDescription,
+  type ConfigAlteration,
+  type ConfigDescription,
+  type ConfigTarget,
+  MoldauError,
+} from '@moldau/client';
 import { idleTopicConfigs, isManagedConfig } from '@moldau/settings';
 import type { Route } from '../../app/route.ts';
 import { type AdminScope, adminRoute, type PathValues, requireFound } from '../admin-route.ts';
 import type { Links } from '../links.ts';
 import { findBroker, findTopic } from '../lookups.ts';
-import { AlterConfigsRequest, ConfigData, UpdateConfigRequest } from '../shapes/config.ts';
-import { listOf } from '../shapes/resource.ts';
+import { AlterConfigsRequest, ConfigData, PlanConfigsRequest, UpdateConfigRequest } from '../shapes/config.ts';
+import { listOf, PlannedEffects } from '../shapes/resource.ts';
 import { forgetPolicies, readableConfigs } from '../views/topic-configs.ts';
 
 const SOURCES: Readonly<Record<string, ConfigData['source']>> = {
@@ -96,6 +102,25 @@ function routesOf(owner: Owner, path: string): Route[] {
     ),
     adminRoute(
       {
+        method: 'post',
+        path: `${path}:plan`,
+        id: `plan${owner}Configs`,
+        summary: `Check a change of configs ${whose}, and show what it would lose`,
+        onlyPlans: true,
+        body: PlanConfigsRequest,
+        response: PlannedEffects,
+      },
+      async (request) => {
+        const { admin, call, body } = request;
+        const { target } = await targetOf(request);
+        const alterations = alterationsOf(target, body);
+        await admin.alterConfigs(alterations, { ...call, validateOnly: true });
+        const changes = alterations.map(({ setting, value }) => [setting, value] as const);
+        return { effects: await planConfigLosses(admin, target, changes, call) };
+      },
+    ),
+    adminRoute(
+      {
         method: 'get',
         path: one,
         id: `get${owner}Config`,
@@ -145,19 +170,19 @@ async function describe(request: ConfigRequest): Promise<ConfigData[]> {
   return described.flatMap((each) => configData(request.links, each)).map((config) => ({ ...config, ...id }));
 }
 
-async function alter(
-  request: ConfigRequest,
-  { data, validate_only, expected_topic_id }: AlterConfigsRequest,
-): Promise<void> {
+async function alter(request: ConfigRequest, body: AlterConfigsRequest): Promise<void> {
   const { target } = await targetOf(request);
-  const changes = data.map(({ name, value, operation, expected_value }) => {
+  await request.admin.alterConfigs(alterationsOf(target, body), { ...request.call, validateOnly: body.validate_only });
+  forgetPolicies(request.client);
+}
+
+function alterationsOf(target: ConfigTarget, { data, expected_topic_id }: AlterConfigsRequest): ConfigAlteration[] {
+  return data.map(({ name, value, operation, expected_value }) => {
     const change = { ...target, setting: name, expectedTopicId: expected_topic_id, expectedValue: expected_value };
     if (operation === 'DELETE') return { ...change, value: undefined };
     if (typeof value === 'string') return { ...change, value };
     throw new MoldauError('INVALID_ARGUMENT', `${name} has no value: give one, or delete the config`);
   });
-  await request.admin.alterConfigs(changes, { ...request.call, validateOnly: validate_only });
-  forgetPolicies(request.client);
 }
 
 function configData(links: Links, { type, name: owner, entries }: ConfigDescription): ConfigData[] {

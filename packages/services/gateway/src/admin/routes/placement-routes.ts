@@ -4,6 +4,7 @@ import {
   alterMoves,
   type BalancePlan,
   type Cluster,
+  cancelEffect,
   copyOf,
   measureLoads,
   moveRequestOf,
@@ -12,6 +13,7 @@ import {
   type PlannedMove,
   partitionsByKey,
   planBalance,
+  planCancel,
   planDrain,
   planMoves,
   rejectWhileDown,
@@ -41,7 +43,7 @@ import {
   ReassignRequest,
   ReassignResult,
 } from '../shapes/placement.ts';
-import { gaps, listOf, PartitionOutcomes } from '../shapes/resource.ts';
+import { effects, gaps, listOf, PartitionOutcomes } from '../shapes/resource.ts';
 
 /** How long a balance watches the traffic. The caller waits meanwhile. */
 const MEASURE_MS = 3_000;
@@ -89,7 +91,7 @@ export function placementRoutes(): Route[] {
         id: 'cancelReassignments',
         summary: 'Return moving partitions to their replicas',
         body: CancelRequest,
-        response: PartitionOutcomes,
+        response: PartitionOutcomes.extend({ effects: effects.optional() }),
         subject: ({ body }) => body,
       },
       async (request) => {
@@ -102,6 +104,7 @@ export function placementRoutes(): Route[] {
                 expectedTopicId: each.expected_topic_id,
                 expectedReplicas: each.expected_replicas,
               }));
+        if (body.validate_only === true) return await previewCancel(request, names);
         const rejections = await move(request, names);
         return { data: names.map((each) => outcomeOf(each, rejections)) };
       },
@@ -125,6 +128,12 @@ async function elect({ admin, call }: AdminScope, { type, partitions }: Election
   const rejections = new Map([...all].filter(([, { code }]) => code !== 'ELECTION_NOT_NEEDED'));
   throwIfAllRejected(rejections, names.length);
   return { data: names.map((each) => outcomeOf(each, rejections)) };
+}
+
+async function previewCancel({ admin, call }: AdminScope, names: readonly PartitionName[]) {
+  const named = [...new Set(names.map(({ topic }) => topic))];
+  const moves = planCancel(named.length === 0 ? [] : await admin.describeTopics(named, call), names);
+  return { data: moves.map((each) => outcomeOf(each, new Map())), effects: [cancelEffect(moves)] };
 }
 
 async function progress({ admin, call, links }: AdminScope) {

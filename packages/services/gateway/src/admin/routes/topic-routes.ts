@@ -1,5 +1,6 @@
 import { z } from '@hono/zod-openapi';
 import {
+  addPartitions,
   deletePlannedTopics,
   planSeek,
   planTopicDeletion,
@@ -16,7 +17,7 @@ import { type AdminScope, adminRoute } from '../admin-route.ts';
 import type { Links } from '../links.ts';
 import { checkTopicId, configsOf, findTopic, partitionIn } from '../lookups.ts';
 import { checkNotOwned, InternalQuery } from '../owned-state.ts';
-import { gaps as gapsField, listOf } from '../shapes/resource.ts';
+import { effects, gaps as gapsField, listOf } from '../shapes/resource.ts';
 import {
   CreateTopicRequest,
   DeletedRecords,
@@ -92,17 +93,18 @@ export function topicRoutes(): Route[] {
         id: 'addPartitions',
         summary: 'Add partitions to a topic',
         body: GrowTopicRequest,
-        response: TopicData,
+        response: TopicData.extend({ effects }),
         subject: ({ body }) => body,
       },
       async (request) => {
         const { admin, call, links, path, body } = request;
         const topic = await findTopic(request, path.topic_name);
-        await admin.createPartitions(
-          [{ name: topic.name, partitions: body.partitions_count, expectedTopicId: body.expected_topic_id }],
-          call,
-        );
-        return topicData(links, topic.name, body.partitions_count, replicationFactorOf(topic));
+        const growth = { name: topic.name, partitions: body.partitions_count, expectedTopicId: body.expected_topic_id };
+        const planned = await addPartitions(admin, growth, { ...call, validateOnly: body.validate_only });
+        return {
+          ...topicData(links, topic.name, growth.partitions, replicationFactorOf(topic)),
+          effects: [...planned],
+        };
       },
     ),
     adminRoute(

@@ -54,6 +54,7 @@ export const DeletedTopicData = z
     size_bytes: Long,
     has_group_offsets: z.boolean().openapi({ description: 'An undelete under the old name brings them back.' }),
     omissions: z.array(z.string()).openapi({ description: 'The records that an undelete is known not to bring back.' }),
+    purge_loss: z.string().openapi({ description: 'What a purge loses.' }),
   })
   .openapi('DeletedTopic');
 export type DeletedTopicData = z.infer<typeof DeletedTopicData>;

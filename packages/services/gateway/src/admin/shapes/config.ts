@@ -54,5 +54,8 @@ export const AlterConfigsRequest = z
   .openapi('AlterConfigsRequest');
 export type AlterConfigsRequest = z.infer<typeof AlterConfigsRequest>;
 
+/** `POST` to the path of the configs with `:plan` after it. */
+export const PlanConfigsRequest = AlterConfigsRequest.omit({ validate_only: true }).openapi('PlanConfigsRequest');
+
 /** `PUT` to the path of one config. */
 export const UpdateConfigRequest = z.strictObject({ value: z.string().nullish() }).openapi('UpdateConfigRequest');

@@ -85,6 +85,6 @@ export type ReassignResult = z.infer<typeof ReassignResult>;
 
 /** `POST ~/reassignments:cancel` returns `PartitionOutcomes`. */
 export const CancelRequest = z
-  .strictObject({ partitions: z.union([z.literal('all'), z.array(ExpectedPartition).min(1)]) })
+  .strictObject({ partitions: z.union([z.literal('all'), z.array(ExpectedPartition).min(1)]), ...validateOnly })
   .openapi('CancelReassignmentsRequest');
 export type CancelRequest = z.infer<typeof CancelRequest>;

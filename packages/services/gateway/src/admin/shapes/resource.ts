@@ -54,6 +54,12 @@ export const outcome = { error: z.object({ code: z.string(), message: z.string()
 export const PartitionOutcomes = z.object({ data: z.array(PartitionRef.extend(outcome)) }).openapi('PartitionOutcomes');
 export type PartitionOutcomes = z.infer<typeof PartitionOutcomes>;
 
+export const effects = z.array(z.string()).openapi({ description: 'Sentences for whoever confirms the change.' });
+
+/** The part of a plan that a dialog shows. */
+export const PlannedEffects = z.object({ effects }).openapi('PlannedEffects');
+export type PlannedEffects = z.infer<typeof PlannedEffects>;
+
 export const validateOnly = {
   validate_only: z.boolean().optional().openapi({ description: 'Changes nothing, and answers as if it had.' }),
 };

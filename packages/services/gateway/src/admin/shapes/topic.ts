@@ -37,7 +37,7 @@ export type CreateTopicRequest = z.infer<typeof CreateTopicRequest>;
 
 /** `PATCH ~/topics/{topic_name}` */
 export const GrowTopicRequest = z
-  .strictObject({ partitions_count: PartitionId, ...expectedTopicId })
+  .strictObject({ partitions_count: PartitionId, ...expectedTopicId, ...validateOnly })
   .openapi('GrowTopicRequest');
 
 const Keeping = z.enum(['all', 'part', 'none', 'unknown']);

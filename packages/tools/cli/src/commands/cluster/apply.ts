@@ -1,3 +1,4 @@
+import { configLosses, GROWTH_EFFECTS } from '@moldau/admin-plans';
 import { counted } from '@moldau/base';
 import { declareLists, partsOf } from '@moldau/client/parts';
 import { idleTopicConfigs } from '@moldau/settings';
@@ -7,7 +8,7 @@ import { type Declaration, readDeclaration } from '../../input/declaration.ts';
 import { readDocuments } from '../../input/documents.ts';
 import type { MoveOptions } from '../../moves/move-run.ts';
 import type { ListingSpec } from '../../output/listing.ts';
-import { type CurrentState, entriesOf, planChanges } from './apply/cluster-plan.ts';
+import { type Change, type CurrentState, entriesOf, planChanges, targetText } from './apply/cluster-plan.ts';
 import { describeDeclared, reportUnknownOwners, untilBrokersRun } from './apply/cluster-state.ts';
 import { checkSteps, clusterSteps } from './apply/cluster-steps.ts';
 import { factorChanges, splitAtMoves } from './apply/factor-changes.ts';
@@ -56,6 +57,7 @@ export async function applyFile(context: Context, file: string, options: ApplyOp
   steps.push(...(await factorSteps(context, admin, factors, options)));
   const servicePlans: (() => Promise<readonly Step[]>)[] = [];
   for (const service of services) servicePlans.push(await planService(context, service));
+  noteEffects(context, before, present);
   if (isDryRun) context.note('nothing was changed: --dry-run');
   else await confirmLosses(context, steps, file);
 
@@ -88,6 +90,16 @@ function noteIdleConfigs(context: Context, { topics }: Declaration, present: Cur
       (each) => each in config,
     ))
       context.note(`topic ${name}: ${line}`);
+  }
+}
+
+function noteEffects(context: Context, changes: readonly Change[], present: CurrentState): void {
+  for (const change of changes) {
+    if (change.kind === 'add-partitions') context.note(`topic ${change.name}: ${GROWTH_EFFECTS.join('; ')}`);
+    if (change.kind !== 'set-config') continue;
+    const { target, config } = change;
+    for (const loss of configLosses(entriesOf(target, present), Object.entries(config)))
+      context.note(`${targetText(target)}: ${loss}`);
   }
 }
 

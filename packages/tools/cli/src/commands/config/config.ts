@@ -1,3 +1,4 @@
+import { planConfigLosses } from '@moldau/admin-plans';
 import { withoutUnit } from '@moldau/base';
 import type { ConfigTarget } from '@moldau/client';
 import { brokersText, shardsOfUnit } from '@moldau/metadata';
@@ -54,14 +55,17 @@ export async function changeConfig(
 ): Promise<number> {
   const validateOnly = context.options.dryRun ?? false;
   const unset = changes.filter(([, value]) => value === undefined).map(([setting]) => setting);
-  // A cluster setting applies to every topic and broker that does not override it.
-  if (target.type === 'cluster' && unset.length > 0 && !validateOnly)
-    await context.confirm(
-      `this resets ${unset.join(', ')} of the whole cluster to the default. The old values are not kept, and records that a shorter retention deletes do not come back`,
-    );
   const admin = await context.admin();
+  const losses = await planConfigLosses(admin, target, changes, context.call);
+  // A cluster setting applies to every topic and broker that does not override it.
+  const isAsked = target.type === 'cluster' && unset.length > 0 && !validateOnly;
+  if (isAsked) {
+    const what = `this resets ${unset.join(', ')} of the whole cluster to the default. The old values are not kept`;
+    await context.confirm([what, ...losses].join('; '));
+  }
   const alterations = changes.map(([setting, value]) => ({ ...target, setting, value }));
   await admin.alterConfigs(alterations, { ...context.call, validateOnly, force });
+  for (const loss of isAsked ? [] : losses) context.note(loss);
   if (target.type === 'topic') {
     const [described] = await admin.describeConfigs([target], context.call);
     noteIdleConfigs(context, [...(described?.entries ?? []), ...changes.map(([name, value]) => ({ name, value }))]);

@@ -2,6 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import {
   type Copy,
   type CopySize,
+  cancelEffect,
   copyOf,
   isMoving,
   type MoveConstraints,
@@ -160,16 +161,9 @@ export async function cancelReassignments(
     : names.flatMap((name) => partitionsOf(name, topics));
   const moves = planCancel(topics, named);
   await context.show({ kind: 'ReassignmentCancelPlan', items: moves, columns: MOVE_COLUMNS });
-  if (moves.length === 0) {
-    context.note('none of these partitions is being reassigned');
-    return EXIT.done;
-  }
-  if (
-    !(await context.mayChange(
-      `this cancels the reassignment of ${counted(moves.length, 'partition')}. What was copied is deleted at once; reassign apply starts again`,
-    ))
-  )
-    return EXIT.done;
+  const effect = cancelEffect(moves);
+  if (moves.length === 0 || context.options.dryRun === true) context.note(effect);
+  if (moves.length === 0 || !(await context.mayChange(effect))) return EXIT.done;
   const rejected = await alterAll(
     context,
     admin,

@@ -35,7 +35,7 @@ export function addTopic(program: CliCommand): void {
     .description('add partitions to a topic; keys may then map to other partitions')
     .requiredOption('--to <count>', 'new total number of partitions', integer(1))
     .runs(PREVIEWS, async (context, name: string, options: { to: number }) =>
-      (await load()).addPartitions(context, name, options.to),
+      (await load()).growTopic(context, name, options.to),
     );
   topic
     .command('delete-records [name]')

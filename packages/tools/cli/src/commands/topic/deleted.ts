@@ -1,4 +1,5 @@
 // The deleted topics that the bucket keeps.
+import { purgeLossText } from '@moldau/admin-plans';
 import { bytesText, counted, printable } from '@moldau/base';
 import type { DeletedTopic } from '@moldau/client';
 import { CliError, EXIT, explain, usageError } from '../../cli-error.ts';
@@ -34,8 +35,7 @@ export async function purgeTopics(context: Context, names: readonly string[], id
       return { name, code, message, hint };
     });
   const items: DeletedTopic[] = [];
-  const bytes = bytesText(kept.reduce((sum, topic) => sum + topic.bytes, 0));
-  const what = `this gives up ${counted(kept.length, 'deleted topic')} (${[...new Set(kept.map(({ name }) => name))].join(', ')}; ${bytes}). It cannot be undone. The bucket frees the records within two days, unless restore points or forks have them`;
+  const what = purgeLossText(kept);
   if (kept.length > 0 && context.options.dryRun === true) context.note(what);
   for (const topic of kept.length > 0 && (await context.mayChange(what)) ? kept : []) {
     try {

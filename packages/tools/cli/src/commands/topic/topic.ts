@@ -1,4 +1,4 @@
-import { deletePlannedTopics, planTopicDeletion } from '@moldau/admin-plans';
+import { addPartitions, deletePlannedTopics, planTopicDeletion } from '@moldau/admin-plans';
 import { printable } from '@moldau/base';
 import type { Admin, TopicDescription } from '@moldau/client';
 import { idleTopicConfigs } from '@moldau/settings';
@@ -148,13 +148,11 @@ async function keyIndexes(context: Context, topics: readonly TopicDescription[])
   return indexes;
 }
 
-export async function addPartitions(context: Context, name: string, partitions: number): Promise<number> {
+export async function growTopic(context: Context, name: string, partitions: number): Promise<number> {
   const admin = await context.admin();
   const validateOnly = context.options.dryRun ?? false;
-  await admin.createPartitions([{ name, partitions }], { ...context.call, validateOnly });
-  context.note(
-    'new records of a key may go to another partition and overtake its earlier ones, also for workers that run in key order',
-  );
+  for (const effect of await addPartitions(admin, { name, partitions }, { ...context.call, validateOnly }))
+    context.note(effect);
   if (validateOnly) context.note('nothing was changed: --dry-run');
   const columns = [NAME, { header: 'PARTITIONS', value: (row: { partitions: number }) => row.partitions, right: true }];
   return await context.show({ kind: 'GrownTopicList', items: [{ name, partitions }], columns });

@@ -113,6 +113,10 @@ function configChanges(target: ConfigTarget, config: Config, present: CurrentSta
   return different.length === 0 ? [] : [{ kind: 'set-config', target, config: Object.fromEntries(different) }];
 }
 
+export function targetText({ type, name }: ConfigTarget): string {
+  return type === 'cluster' ? type : `${type} ${name}`;
+}
+
 export function entriesOf(target: ConfigTarget, { configs }: CurrentState): ConfigDescription['entries'] {
   return configs.find(({ type, name }) => type === target.type && name === target.name)?.entries ?? [];
 }

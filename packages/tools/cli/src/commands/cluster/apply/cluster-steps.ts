@@ -15,7 +15,7 @@ import type { Context } from '../../../context.ts';
 import type { Config, DeclaredTopic } from '../../../input/declaration.ts';
 import { entityText } from '../../../input/quotas.ts';
 import { ignoredConfigs } from '../../topic/ignored-configs.ts';
-import { type Change, CLUSTER } from './cluster-plan.ts';
+import { type Change, CLUSTER, targetText } from './cluster-plan.ts';
 import { about, type Step } from './step.ts';
 
 export interface ClusterStep extends Step {
@@ -64,7 +64,7 @@ async function requestOf(
       const { target, config } = change;
       const alterations = alterationsOf(target, config);
       return {
-        subject: `${target.type === 'cluster' ? 'cluster' : `${target.type} ${target.name}`}: ${valuesText(config)}`,
+        subject: `${targetText(target)}: ${valuesText(config)}`,
         check: () => admin.alterConfigs([...alterationsOf(CLUSTER, defaults), ...alterations], trial),
         run: () => admin.alterConfigs(alterations, call),
       };
