@@ -21,6 +21,7 @@ export const TIERS: Readonly<Record<string, Tier>> = {
 /** Files that only the nightly tier loads. `NIGHTLY` does not suit them: most download or start something as they load. */
 export const NIGHTLY_FILES: readonly string[] = [
   'scripts/test/site',
+  'test-e2e/console/{four-brokers,real-bucket}',
   'test-e2e/console/sso/recipes/keycloak',
   'test-e2e/interop/frameworks/{debezium,flink}',
   'test-e2e/interop/failover/story',

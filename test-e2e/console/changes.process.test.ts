@@ -2,7 +2,7 @@ import { string } from '@moldau/client';
 import { describe, expect, test } from 'vitest';
 import { until } from '../support/until.ts';
 import { accessibilityFaults, browserOfFile, overflowOnPhone } from './browser.ts';
-import { confirm, fill, openDialog, press, shown, siteOfFile, visit } from './site.ts';
+import { confirm, fill, offered, openDialog, press, shown, siteOfFile, visit } from './site.ts';
 
 const [open, site] = await Promise.all([browserOfFile(), siteOfFile()]);
 const admin = site.client.admin();
@@ -96,6 +96,45 @@ describe('console changes', () => {
     await site.cluster.createTopic('endless', { configs: { 'cleanup.policy': '' } });
     await visit(page, '/topics');
     await page.getByRole('row', { name: /^endless .*Keeps all/ }).waitFor();
+  });
+
+  test('over the Kafka protocol each change of a topic that is offered works', async (context) => {
+    const client = { bootstrap: site.cluster.kafka.map((address) => `kafka://${address}`) };
+    const page = await open(context, `${await site.serve({ client })}/#/topics`);
+    await confirm(await openDialog(page, 'Create topic', { Name: 'plain', Partitions: '1', Replicas: '1' }), 'Create');
+    await visit(page, '/topics/plain/produce');
+    await fill(page, { Value: 'first' });
+    await press(page, 'Produce');
+    await shown(page, 'offset 0 of partition 0');
+    await visit(page, '/topics/plain/configs');
+    await confirm(await openDialog(page, 'Edit retention.bytes', { Value: '123456789' }), 'Save');
+    await visit(page, '/topics/plain/partitions');
+    await shown(page, 'Partition 0');
+    expect(await offered(page)).toEqual([
+      'Show in flow',
+      'Delete topic',
+      'Add partitions',
+      'Reassign',
+      'Delete records',
+    ]);
+    const applyPreview = async (button: string, fields: Record<string, string>, submit: string): Promise<void> => {
+      const dialog = await openDialog(page, button, fields);
+      await press(dialog, 'Preview');
+      await confirm(dialog, submit);
+    };
+    const typed = { 'Type plain to confirm': 'plain' };
+    await confirm(await openDialog(page, 'Add partitions', { 'New total': '2' }), 'Add');
+    await applyPreview('Delete records', typed, 'Delete');
+    await page.getByRole('row', { name: /^Partition 0 .* 1 1 / }).waitFor();
+    await applyPreview('Reassign', { Replicas: '2' }, 'Start');
+    await until('each partition has two replicas', async () =>
+      (await admin.describeTopics(['plain'])).every(({ partitions }) =>
+        partitions.every(({ isr }) => isr.length === 2),
+      ),
+    );
+    await visit(page, '/topics/plain/partitions');
+    await confirm(await openDialog(page, 'Delete topic', typed), 'Delete');
+    await until('the topic is gone', async () => !(await admin.listTopics()).includes('plain'));
   });
 
   test('a move that leaves one copy warns, and does not start after the replicas have changed', async (context) => {

@@ -130,6 +130,39 @@ describe.each(['grpc', 'kafka'] as const)('console of a locked cluster over %s',
     expect((await root.get('/api/audit')).json).toMatchObject({ data: [deletion, { user: 'root' }, { user: 'ann' }] });
   });
 
+  test('a viewer is told their own rights, and never denied one that the protocol cannot tell', async () => {
+    const { as } = await open();
+    const principal = `User:rights-${protocol}`;
+    await client.admin().setPassword({ name: principal.slice(5), password: loginOf(principal.slice(5)).password });
+    await client.admin().alterGroupOffsets('hers', [{ topic: 'open', partition: 0, offset: 0n }]);
+    await client.admin().createAcls([
+      { principal, operation: 'write', resourceType: 'topic', resourceName: 'open' },
+      { principal, operation: 'create', resourceType: 'topic', resourceName: 'new', patternType: 'prefixed' },
+      { principal, operation: 'read', resourceType: 'group', resourceName: 'hers' },
+    ]);
+    const [own, root] = [await as(principal.slice(5)), await as('root')];
+    const allowedIfTold = protocol === 'grpc' ? true : 'UNSUPPORTED_VERSION';
+    for (const [viewer, question, expected] of [
+      [own, 'WRITE TOPIC open', true],
+      [own, 'DELETE TOPIC open', false],
+      [own, 'WRITE TOPIC closed', false],
+      [own, 'CREATE TOPIC newer', allowedIfTold],
+      [own, 'CREATE TOPIC ', allowedIfTold],
+      [own, 'READ GROUP hers', true],
+      [own, 'DELETE GROUP hers', false],
+      [own, 'READ GROUP other', false],
+      [own, 'ALTER CLUSTER kafka-cluster', false],
+      [own, 'DELETE CLUSTER kafka-cluster', false],
+      [root, 'ALTER CLUSTER kafka-cluster', true],
+      [root, 'DELETE CLUSTER kafka-cluster', true],
+    ] as const) {
+      const [operation, type, name] = question.split(' ');
+      const query = `operation=${operation}&resource_type=${type}${name ? `&resource_name=${name}` : ''}`;
+      const { json } = await viewer.get(`${CLUSTER}/access?${query}`);
+      expect.soft(json.is_allowed ?? json.code, question).toBe(expected);
+    }
+  });
+
   test("without a login of its own, the console calls Connect with the viewer's", async () => {
     const own = { bootstrap: cluster.local.bootstrap, tls: cluster.tls('admin'), logger };
     await using other = await startWorker({ client: own, groupId: 'other', listen: '127.0.0.1:0', plugins: [] });

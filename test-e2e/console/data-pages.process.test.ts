@@ -7,7 +7,7 @@ import { describe, expect, test } from 'vitest';
 import { accessibilityFaults, browserOfFile, overflowOnPhone } from './browser.ts';
 import { DESKTOP, PHONE } from './chromium.ts';
 import { stageQueue, stageTransaction } from './jobs.ts';
-import { confirm, fill, openDialog, press, shown, siteOfFile, visit } from './site.ts';
+import { confirm, fill, offered, openDialog, press, shown, siteOfFile, visit } from './site.ts';
 
 const [open, site] = await Promise.all([browserOfFile(), siteOfFile()]);
 const client = site.cluster.client({ logger: pinoLogger({ level: 'silent' }) });
@@ -117,6 +117,61 @@ describe('console', () => {
     await discard.waitFor({ state: 'detached' });
     await confirm(await openDialog(page, 'Purge', { 'Type fines to confirm': 'fines' }), 'Purge');
     await shown(page, 'No unfinished jobs');
+  });
+
+  test('a masked console shows no masked value of a queue and sends back the true one; a read-only one only shows', async (context) => {
+    const secret = (name: string): string => JSON.stringify({ name, card: `qzqz-${name}` });
+    const charges = defineQueue('charges', { value: string(), retries: 0 });
+    const queue = client.queue(charges);
+    for (const id of ['ann', 'bob']) await queue.send(secret(id), { id });
+    await queue.send(secret('cy'), { id: 'cy', delay: '1h' });
+    await queue.schedules.set('monthly', { cron: '0 2 1 * *', value: secret('dee') });
+    const started: unknown[] = [];
+    await using _ = client.worker(charges, {}, ({ value }) => {
+      if (started.push(value) <= 2) throw new Error(`declined: ${value}`);
+    });
+    const rows = ['ann', 'bob', 'cy', 'monthly'];
+
+    const page = await open(context, `${await site.serve({ readOnly: true })}/#/queues/charges`);
+    await expect.poll(() => rowNames(page), PATIENT).toEqual(expect.arrayContaining(rows));
+    expect(await offered(page)).toEqual(['Show in flow', 'Find']);
+
+    const url = await site.serve({ masks: [{ topic: 'charges', part: 'value', path: '$.card' }] });
+    const masked = await open(context, `${url}/#/connectors`);
+    await shown(masked, 'No connectors');
+    expect(await offered(masked)).toEqual([]);
+    const answers: string[] = [];
+    await masked.route('**/api/**', async (route) => {
+      const response = await route.fetch();
+      answers.push(await response.text());
+      await route.fulfill({ response });
+    });
+    await visit(masked, '/queues/charges');
+    const pressIn = (name: string, button: string) =>
+      masked
+        .getByRole('row', { name: new RegExp(`^${name} `) })
+        .getByRole('button', { name: button })
+        .click();
+    const dialog = masked.getByRole('dialog');
+    await fill(masked, { 'Job id': 'ann' });
+    await confirm(await openDialog(masked, 'Find'), 'Close');
+    await press(masked, 'Purge');
+    await fill(dialog, { 'Type charges to confirm': 'charges' });
+    await dialog.getByRole('button', { name: 'Purge', disabled: false }).waitFor();
+    await confirm(dialog, 'Cancel');
+    for (const [name, button] of [
+      ['ann', 'Discard'],
+      ['bob', 'Send back'],
+      ['cy', 'Run now'],
+      ['monthly', 'Run now'],
+    ] as const) {
+      await pressIn(name, button);
+      await confirm(dialog, button);
+    }
+    await expect.poll(() => started.slice(2).toSorted(), PATIENT).toEqual(['bob', 'cy', 'dee'].map(secret));
+    await masked.unrouteAll({ behavior: 'wait' });
+    expect(answers.join()).toContain('[hidden]');
+    expect(answers.filter((answer) => answer.includes('qzqz'))).toEqual([]);
   });
 
   test('an open transaction shows whom it holds up, and is aborted', async (context) => {

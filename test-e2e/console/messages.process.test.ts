@@ -195,6 +195,15 @@ describe('console messages', () => {
     expect(await page.getByRole('main').textContent()).not.toMatch(/qzqz|71 7a|Send again/);
     await visit(page, '/topics/cards/produce?record=0-0');
     await shown(page, 'cannot send it again');
+
+    const schema = JSON.stringify({ type: 'record', name: 'Card', fields: [{ name: 'card', type: 'string' }] });
+    const id = await site.registry.register('cards-value', { schemaType: 'AVRO', schema });
+    await send('cards', [{ value: Uint8Array.of(0, 0, 0, 0, id, 8, ...bytes('qzqz')) }]);
+    await visit(page, '/topics/cards/messages?record=0-1');
+    await page.getByRole('dialog').getByText('[hidden]').waitFor();
+    expect(await page.getByRole('main').textContent()).not.toMatch(/qzqz|Send again/);
+    await visit(page, '/topics/cards/produce?record=0-1');
+    await shown(page, 'cannot send it again');
   });
 });
 

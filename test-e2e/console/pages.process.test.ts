@@ -7,7 +7,7 @@ import { sized } from '../support/tier.ts';
 import { until } from '../support/until.ts';
 import { accessibilityFaults, browserOfFile, overflowOnPhone } from './browser.ts';
 import { PHONE } from './chromium.ts';
-import { confirm, fill, openDialog, press, shown, siteOfFile, visit } from './site.ts';
+import { confirm, fill, offered, openDialog, press, shown, siteOfFile, visit } from './site.ts';
 
 /** Markup, the characters that links reserve, a change of direction, and no place for a line break. */
 const ODD = `<img src=x id=planted>"'/%2F%?#&\u202e${'w'.repeat(120)}`;
@@ -205,12 +205,14 @@ describe('console pages', () => {
       ['/schemas', 'Backward'],
       ['/users', 'Users with'],
       ['/quotas', 'Limits on'],
+      ['/backups', 'No restore points'],
+      [`/topics/${TOPIC}/produce`, 'This console is read-only'],
     ] as const;
     for (const [address, text] of pages) {
       await visit(page, address);
       await shown(page, text);
       expect(
-        await page.locator('main .button:not(.problems *)', { hasNotText: 'Show in flow' }).allTextContents(),
+        (await offered(page)).filter((button) => button !== 'Show in flow'),
         address,
       ).toEqual([]);
       expect(await page.getByRole('link', { name: 'Produce' }).count()).toBe(0);

@@ -5,14 +5,15 @@ import { expect, test } from 'vitest';
 import { startLockedCluster } from '../support/locked-cluster.ts';
 import { until } from '../support/until.ts';
 import { accessibilityFaults, browserOfFile, overflowOnPhone } from './browser.ts';
-import { fill, press, shown, visit } from './site.ts';
+import { fill, offered, press, shown, visit } from './site.ts';
 
 const open = await browserOfFile();
+const PATIENT = { timeout: 30_000 };
 
 test('console sign-in: a link opens after it, with the rights of the user, until the session ends', async (context) => {
   await using stack = new AsyncDisposableStack();
   const cluster = stack.adopt(await startLockedCluster(), (started) => started.close());
-  const { bootstrap } = cluster.local;
+  const { bootstrap, kafkaBootstrap } = cluster.local;
   const admin = stack.use(createClient({ bootstrap, tls: cluster.tls('admin') })).admin();
   const login = { User: 'ann', Password: 'long enough' };
   await admin.createTopics([{ name: 'hers' }, { name: 'secret' }]);
@@ -36,10 +37,11 @@ test('console sign-in: a link opens after it, with the rights of the user, until
   await press(page, 'Sign in');
   await page.getByRole('link', { name: 'hers' }).waitFor();
   expect(await page.getByText('secret').count()).toBe(0);
-  const offered = () => page.locator('main .button').allTextContents();
   await visit(page, '/topics/hers/partitions');
   await shown(page, 'Partition 0');
-  expect(await offered()).toEqual(['Show in flow']);
+  expect(await offered(page)).toEqual(['Show in flow']);
+  await visit(page, '/topics/hers/produce');
+  await shown(page, 'You are not allowed to produce');
   await visit(page, '/acls');
   await shown(page, 'You are not allowed to see this');
 
@@ -52,9 +54,22 @@ test('console sign-in: a link opens after it, with the rights of the user, until
   await shown(page, 'You were signed out: the brokers no longer accept your login');
   await fill(page, login);
   await press(page, 'Sign in');
-  await expect.poll(offered, { timeout: 30_000 }).toEqual(['Show in flow', 'Fork topic']);
+  await expect.poll(() => offered(page), PATIENT).toEqual(['Show in flow', 'Fork topic']);
   await Promise.all([page.waitForEvent('load'), press(page, 'Sign out')]);
   await shown(page, 'Sign in to Moldau');
+
+  // The Kafka protocol has no forks, and tells the other rights in its own way.
+  await admin.createAcls([{ principal: 'User:ann', operation: 'alter', resourceType: 'topic', resourceName: 'hers' }]);
+  const client = { bootstrap: kafkaBootstrap.map((address) => `kafka://${address}`), tls: cluster.tls() };
+  const overKafka = stack.use(
+    await startConsole({ client, mechanism: 'scram-sha-256', listen: '127.0.0.1:0', auditLogger }),
+  );
+  await page.goto(`${overKafka.url}/#/topics/hers/produce`);
+  await fill(page, login);
+  await press(page, 'Sign in');
+  await shown(page, 'You are not allowed to produce');
+  await visit(page, '/topics/hers/partitions');
+  await expect.poll(() => offered(page), PATIENT).toEqual(['Show in flow', 'Add partitions']);
   // The page would go on asking a console that has ended.
   await page.close();
 });

@@ -83,6 +83,11 @@ export function shown(page: Page, text: string | RegExp): Promise<void> {
   return page.getByRole('main').getByText(text).filter({ visible: true }).first().waitFor();
 }
 
+/** Returns the texts of the buttons in the main part, except those of problems. */
+export function offered(page: Page): Promise<string[]> {
+  return page.locator('main .button:not(.problems *)').allTextContents();
+}
+
 /** Presses the button with exactly this name. */
 export function press(within: Page | Locator, name: string): Promise<void> {
   return within.getByRole('button', { name, exact: true }).click();

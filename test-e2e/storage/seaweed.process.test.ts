@@ -14,6 +14,7 @@ import { installConda } from '../support/conda.ts';
 import { required } from '../support/installed.ts';
 import { combined, LoneNodes } from '../support/lone-nodes.ts';
 import { startRelay } from '../support/relay.ts';
+import { untilSeaweedTakesObjects } from '../support/seaweed.ts';
 import { TestCluster, valuesOf } from '../support/test-cluster.ts';
 import { sampled } from '../support/tier.ts';
 import { until } from '../support/until.ts';
@@ -56,15 +57,7 @@ describe.skipIf((seaweed.missing ?? kcat.missing) !== undefined)('tiered storage
   });
 
   describe('once it takes objects', () => {
-    beforeAll(async () => {
-      // SeaweedFS drops the connection to its master during or right after its first put, and is back after 15 seconds.
-      let successes = 0;
-      await until('SeaweedFS takes three objects in a row', async () => {
-        const { ok } = await fetch(`${bucket[ENDPOINT]}/history/first`, { method: 'PUT', body: 'first' });
-        successes = ok ? successes + 1 : 0;
-        return successes === 3;
-      });
-    });
+    beforeAll(() => untilSeaweedTakesObjects(port, 'history'));
 
     objectStoreSuite('S3 store', async () => {
       const credentials = { source: { accessKeyId: 'key', secretAccessKey: 'secret' } };

@@ -15,7 +15,7 @@ import { startLockedCluster } from '../../support/locked-cluster.ts';
 import { NIGHTLY, sampled, sized } from '../../support/tier.ts';
 import { until } from '../../support/until.ts';
 import { accessibilityFaults, browserOfFile, overflowOnPhone } from '../browser.ts';
-import { fill, press, shown, visit } from '../site.ts';
+import { fill, offered, press, shown, visit } from '../site.ts';
 import { BRIEF_SECONDS, CLIENT, RESOURCE, startOpenIdProvider } from './openid-provider.ts';
 import { type Instance, PUBLIC, Visitor } from './visitor.ts';
 
@@ -131,6 +131,11 @@ describe('single sign-on', () => {
     await continueAs('root');
     await page.getByRole('link', { name: 'open' }).waitFor();
     expect(page.url()).toBe(address);
+    await visit(page, '/topics/open/produce');
+    await shown(page, 'You are not allowed to produce');
+    await visit(page, '/topics/open/partitions');
+    const ofRoot = ['Show in flow', 'Fork topic', 'Delete topic', 'Reassign', 'Delete records'];
+    await expect.poll(() => offered(page), PATIENT).toEqual(ofRoot);
     const eve = await signIn('eve');
     await visit(page, '/sessions');
     await press(page, 'End the session of eve');

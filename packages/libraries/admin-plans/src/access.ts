@@ -31,6 +31,8 @@ export function accessRule({ allowed, reason, acl }: Omit<AccessDecision, 'host'
       return 'the resource has ACLs, but none allows this';
     case 'no-acl-found':
       return `the resource has no ACL, and allow.everyone.if.no.acl.found=${allowed}`;
+    case 'unknown':
+      return 'the broker does not say why';
     default:
       return unreachable(reason);
   }

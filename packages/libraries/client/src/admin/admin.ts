@@ -807,8 +807,9 @@ export class Admin {
   }
 
   /**
-   * Asks a broker whether it would allow an operation, and why. Needs gRPC addresses. An empty `principal` is this client,
-   * which needs no right to ask about itself. An empty `resourceName` then stands for any resource.
+   * Asks a broker whether it would allow an operation, and why. An empty `principal` is this client, which needs no right
+   * to ask about itself. An empty `resourceName` then stands for any resource. With `kafka://` addresses, a client can ask
+   * only about itself, and about the cluster or one topic or group.
    *
    * @throws MoldauError
    */

@@ -1,6 +1,6 @@
 /**
- * Says which changes a viewer is offered. The brokers answer, and still check each change. If they cannot say, as over the
- * Kafka protocol, everything is offered.
+ * Says which changes a viewer is offered. The brokers answer, and still check each change. A change is also offered if
+ * they cannot say, as for the creation of a topic over the Kafka protocol.
  */
 import type { AccessData, CreateAclRequest } from '@moldau/gateway';
 import { useEffect } from 'preact/hooks';
@@ -49,15 +49,23 @@ export function onTransaction(id: string | null): Needs {
 
 /** Returns whether the viewer is offered a change. Most changes need Alter on the cluster. */
 export function useMay(needs: Needs = onCluster('ALTER')): boolean {
+  return useMayOnceKnown(needs) ?? false;
+}
+
+/** Like {@link useMay}, but undefined while the viewer waits for the answer. */
+export function useMayOnceKnown(needs: Needs): boolean | undefined {
   const current = useSession();
   const known = useStore(answers);
-  const isAsked = !current.is_read_only && current.protocol === 'grpc';
   const viewer = viewerOf(current);
   useEffect(() => {
-    if (isAsked) for (const query of needs) ask(viewer, query);
+    if (!current.is_read_only) for (const query of needs) ask(viewer, query);
   });
-  // Until the answer comes, a viewer with a login is offered nothing. Without logins, clusters rarely have ACLs.
-  return isAsked ? needs.some((query) => known.get(viewer + query) ?? !current.needs_sign_in) : !current.is_read_only;
+  if (current.is_read_only) return false;
+  const given = needs.map((query) => known.get(viewer + query));
+  if (given.includes(true)) return true;
+  if (!given.includes(undefined)) return false;
+  // Without logins, clusters rarely have ACLs, so the viewer need not wait.
+  return current.needs_sign_in ? undefined : true;
 }
 
 function ask(viewer: string, query: string): void {

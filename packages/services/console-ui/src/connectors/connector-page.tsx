@@ -15,6 +15,7 @@ import { ProblemsOf } from '../problems/problems-of.tsx';
 import { encoded, queryOf } from '../state/address.ts';
 import { navigate } from '../state/navigation.ts';
 import type { PageProps } from '../state/page-props.ts';
+import { useSession } from '../state/session.ts';
 import { visible } from '../text/visible.ts';
 import {
   type ConnectorInfo,
@@ -206,6 +207,7 @@ function Tasks({ path, status }: StatusProps) {
 }
 
 function Settings({ workers, info }: InfoProps) {
+  const { is_masking } = useSession();
   return (
     <Table
       title="Settings"
@@ -213,9 +215,11 @@ function Settings({ workers, info }: InfoProps) {
       rowKey={([setting]) => setting}
       sortBy="Name"
       tools={
-        <ChangeButton dialog={(close) => <EditConnector workers={workers} existing={info} onClose={close} />}>
-          Edit
-        </ChangeButton>
+        !is_masking && (
+          <ChangeButton dialog={(close) => <EditConnector workers={workers} existing={info} onClose={close} />}>
+            Edit
+          </ChangeButton>
+        )
       }
       columns={[
         { title: 'Name', value: ([setting]) => setting, cell: ([setting]) => <Name>{setting}</Name> },

@@ -17,7 +17,7 @@ import { NoConnect } from './no-connect.tsx';
 
 /** The connectors of one group of workers. */
 export function ConnectorsPage({ query }: PageProps) {
-  const { connect } = useSession();
+  const { connect, is_masking } = useSession();
   const workers = useWorkers(query);
   const load = useGet<Connectors>(workers && `${workersPath(workers)}/connectors?expand=status&expand=info`);
   const tabs = Object.fromEntries(connect.map((name) => [name, `#/connectors${queryOf({ workers: name })}`]));
@@ -25,7 +25,8 @@ export function ConnectorsPage({ query }: PageProps) {
     <Page
       title="Connectors"
       actions={
-        workers && (
+        workers &&
+        !is_masking && (
           <ChangeButton
             look="primary"
             icon="plus"

@@ -1,5 +1,6 @@
 import type { SchemaSample } from '@moldau/gateway';
 import { ApiError, get } from '../api/request.ts';
+import { onTopic, useMayOnceKnown } from '../api/rights.ts';
 import { placeOf, placeText, type RecordPlace, SEARCH_DEFAULTS, searchLink } from '../api/search-query.ts';
 import { useAction } from '../api/use-action.ts';
 import { useLoad } from '../api/use-load.ts';
@@ -39,11 +40,14 @@ export function ProducePage({ name: topic, query }: PageProps) {
     if (place !== undefined) return await ofRecord(topic, place, signal);
     return hasRegistry ? await ofSchema(topic, signal) : { draft: newDraft(topic) };
   };
-  const load = useLoad(isReadOnly ? undefined : `draft ${topic} ${id}`, begin, 0);
+  const mayProduce = useMayOnceKnown(onTopic('WRITE', topic));
+  const load = useLoad(mayProduce ? `draft ${topic} ${id}` : undefined, begin, 0);
   return (
     <TopicFrame topic={topic} tab="Produce">
       {isReadOnly ? (
         <Empty title="This console is read-only">Produce with the command line, or through another console.</Empty>
+      ) : mayProduce === false ? (
+        <Empty title="You are not allowed to produce">Ask an administrator for the right Write on this topic.</Empty>
       ) : (
         <Loaded load={load}>
           {({ draft, doubt }) => (

@@ -119,6 +119,7 @@ function Tables({ subjects: { live, deleted } }: { readonly subjects: Subjects }
 }
 
 function Purge({ subject }: { readonly subject: string }) {
+  if (useSession().is_masking) return null;
   return (
     <ConfirmButton
       needs={onSchemas('ALTER_CONFIGS')}

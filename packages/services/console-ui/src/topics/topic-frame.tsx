@@ -9,6 +9,7 @@ import { Page } from '../parts/page.tsx';
 import { Tabs } from '../parts/tabs.tsx';
 import { ProblemsOf } from '../problems/problems-of.tsx';
 import { link } from '../state/address.ts';
+import { useSession } from '../state/session.ts';
 import { DeleteTopic } from './delete-topic.tsx';
 
 interface TopicFrameProps {
@@ -19,6 +20,7 @@ interface TopicFrameProps {
 
 /** The heading and the tabs that all pages of a topic share. */
 export function TopicFrame({ topic, tab, children }: TopicFrameProps) {
+  const { protocol } = useSession();
   const mayProduce = useMay(onTopic('WRITE', topic));
   const tabs = {
     Messages: link`/topics/${topic}/messages`,
@@ -35,9 +37,11 @@ export function TopicFrame({ topic, tab, children }: TopicFrameProps) {
       actions={
         <>
           <FlowLink kind="topic" name={topic} />
-          <ChangeButton needs={onTopic('CREATE')} dialog={(close) => <ForkTopic topic={topic} onClose={close} />}>
-            Fork topic
-          </ChangeButton>
+          {protocol === 'grpc' && (
+            <ChangeButton needs={onTopic('CREATE')} dialog={(close) => <ForkTopic topic={topic} onClose={close} />}>
+              Fork topic
+            </ChangeButton>
+          )}
           <ChangeButton
             needs={onTopic('DELETE', topic)}
             danger

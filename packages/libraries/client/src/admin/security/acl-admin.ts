@@ -146,8 +146,7 @@ function sortedAcls(acls: readonly WireAcl[]): Acl[] {
 
 /** @throws MoldauError UNSUPPORTED_VERSION */
 function decisionOf({ allowed, reason, acl, host }: CheckAccessResponse): AccessDecision {
-  if (reason === 'unspecified') throw unknownValue();
-  return { allowed, reason, acl: acl && aclOf(acl), host };
+  return { allowed, reason: reason === 'unspecified' ? 'unknown' : reason, acl: acl && aclOf(acl), host };
 }
 
 function aclOf({ principal, resourceType, resourceName, patternType, operation, host, permission }: WireAcl): Acl {

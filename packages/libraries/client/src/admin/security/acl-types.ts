@@ -52,11 +52,11 @@ export interface AccessDecision {
   readonly allowed: boolean;
   /**
    * `no-matching-acl`: the resource has ACLs, but none that applies. `no-acl-found`: it has none, so
-   * `allow.everyone.if.no.acl.found` decides.
+   * `allow.everyone.if.no.acl.found` decides. `unknown`: the Kafka protocol gives no reason.
    */
-  readonly reason: 'acl' | 'super-user' | 'no-authorizer' | 'no-matching-acl' | 'no-acl-found';
+  readonly reason: 'acl' | 'super-user' | 'no-authorizer' | 'no-matching-acl' | 'no-acl-found' | 'unknown';
   /** With the reason `acl`: the one that decides. */
   readonly acl: Acl | undefined;
-  /** The address for which the broker has decided. */
+  /** The address for which the broker has decided. Empty with `kafka://` addresses. */
   readonly host: string;
 }

@@ -10,7 +10,7 @@ import {
   type StreamMethod,
   type UnaryMethod,
 } from '@moldau/base';
-import { type Api, metadata, type ResponseOf } from '@moldau/kafka-protocol';
+import { metadata } from '@moldau/kafka-protocol';
 import { ApiService, ShareApiService } from '@moldau/proto';
 import { abortable } from '../base/waiting.ts';
 import { ACL_CALLS } from './calls/acl-calls.ts';
@@ -25,7 +25,7 @@ import { SHARE_CALLS } from './calls/share-calls.ts';
 import { TOPIC_CALLS } from './calls/topic-calls.ts';
 import { TRANSACTION_CALLS } from './calls/transaction-calls.ts';
 import { USER_CALLS } from './calls/user-calls.ts';
-import { KafkaConnection, type RequestFor } from './connection/kafka-connection.ts';
+import { KafkaConnection } from './connection/kafka-connection.ts';
 import type { KafkaPorts } from './connection/kafka-ports.ts';
 import { KafkaFetchStream } from './kafka-fetch-stream.ts';
 import { KafkaProduceStream } from './kafka-produce-stream.ts';
@@ -191,16 +191,16 @@ export class KafkaChannel implements RpcChannel {
         timeoutMs: leftMs() + Math.min(connection.throttledMs, ADDED_THROTTLE_MS_MAX),
         versionMax,
       });
-    const askBroker = async <A extends Api>(nodeId: number, api: A, request: RequestFor<A>): Promise<ResponseOf<A>> => {
+    const askBroker: KafkaCallContext['askBroker'] = async (nodeId, api, request, versionMax) => {
       if (facts.addressOf(nodeId) === undefined) facts.learn(await ask(metadata, () => ({ topics: [] })));
       const address = facts.addressOf(nodeId);
       if (address === undefined) throw new RequestError('BROKER_NOT_AVAILABLE', `there is no broker ${nodeId}`);
       const expected = ports.expected?.();
       const isSame = address === this.address && (expected?.nodeId === nodeId || !ports.brokers.checkIdentity);
-      if (isSame) return await ask(api, request);
+      if (isSame) return await ask(api, request, versionMax);
       const other = this.#newConnection(address, { ...ports, expected: () => ({ ...expected, nodeId }) }).connection;
       try {
-        return await other.ask(api, request, { timeoutMs: leftMs() });
+        return await other.ask(api, request, { timeoutMs: leftMs(), versionMax });
       } catch (error) {
         if (!(error instanceof RpcError && error.code === 'misdirected')) throw error;
         facts.learn(await ask(metadata, () => ({ topics: [] })));

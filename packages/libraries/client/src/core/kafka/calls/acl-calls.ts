@@ -2,6 +2,7 @@ import { NO_ERROR } from '@moldau/base';
 import { createAcls, deleteAcls, describeAcls } from '@moldau/kafka-protocol';
 import { ApiService, aclFilterToKafka, aclFromKafka, aclToKafka } from '@moldau/proto';
 import { type KafkaCall, kafkaCall, throwRejection } from './kafka-call.ts';
+import { isOwnAccessAllowed } from './own-access.ts';
 import { outcomeOf, throwNotController } from './topic-calls.ts';
 
 export const ACL_CALLS: readonly KafkaCall[] = [
@@ -12,6 +13,12 @@ export const ACL_CALLS: readonly KafkaCall[] = [
       acls: resources.flatMap(({ acls, ...pattern }) => acls.map((acl) => aclFromKafka({ ...pattern, ...acl }))),
     };
   }),
+  kafkaCall(ApiService.checkAccess, async (request, context) => ({
+    allowed: await isOwnAccessAllowed(request, context),
+    reason: 'unspecified' as const,
+    acl: undefined,
+    host: '',
+  })),
   kafkaCall(ApiService.createAcls, async ({ acls }, context) => {
     const creations = acls
       .map(aclToKafka)

@@ -18,7 +18,7 @@ export interface KafkaCallContext {
   /** Checks that this broker has a request. Call it while another one is created. @throws RequestError */
   checkSupport(api: Api): void;
   /** Sends a request to the broker with this id. */
-  askBroker<A extends Api>(nodeId: number, api: A, request: RequestFor<A>): Promise<ResponseOf<A>>;
+  askBroker<A extends Api>(nodeId: number, api: A, request: RequestFor<A>, versionMax?: number): Promise<ResponseOf<A>>;
 }
 
 /** A client call in terms of the Kafka protocol. Its types are those of the method, erased here. */
