@@ -35,7 +35,17 @@ export async function placesOf(
   isolation?: Isolation,
 ): Promise<readonly Place[]> {
   const admin = await context.admin();
-  const described = await admin.describeTopics(topics, context.call);
+  return await placesIn(context, await admin.describeTopics(topics, context.call), wanted, start, isolation);
+}
+
+/** Like {@link placesOf}, for topics that are described already. */
+export async function placesIn(
+  context: Context,
+  described: readonly TopicDescription[],
+  wanted: readonly number[] | undefined,
+  start: StartOffset,
+  isolation?: Isolation,
+): Promise<readonly Place[]> {
   const partitions = described.flatMap((topic) => partitionsOf(topic, wanted));
   return await placesAt(
     context,

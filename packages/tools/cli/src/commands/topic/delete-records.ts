@@ -9,7 +9,7 @@ import { timeText } from '../../output/time-text.ts';
 import { checkNotOwned } from '../../partitions/owned-state.ts';
 import { keyOf, partitionsOf } from '../../partitions/partition-arguments.ts';
 import { readDeletions } from '../../partitions/plan-file.ts';
-import { type Place, placesAt, placesOf } from '../../partitions/record-places.ts';
+import { type Place, placesAt, placesIn } from '../../partitions/record-places.ts';
 
 export interface DeleteRecordsOptions extends InternalOptions {
   /** First record to keep, in the syntax of `-O`. */
@@ -84,7 +84,8 @@ async function wantedPlaces(
     topicsForRecordDeletion(await context.client(), names, context.call);
   if (file === undefined && name !== undefined && before !== undefined) {
     const start = parseStartOffset(before, Date.now());
-    return { topics: await describe([name]), places: await placesOf(context, [name], partitions, start) };
+    const topics = await describe([name]);
+    return { topics, places: await placesIn(context, topics, partitions, start) };
   }
   if (file === undefined || (name ?? before ?? partitions) !== undefined)
     throw usageError('give a topic with --before, or only -f with a file of kafka-delete-records');
