@@ -116,7 +116,14 @@ test('trading example: it rests while nobody looks, and the console wakes it', N
     'retention.bytes': '67108864',
     'remote.log.copy.disable': 'false',
   });
+  expect(await configsOf(bootstrap, 'signals')).toMatchObject({ 'remote.log.copy.disable': 'false' });
   await command.untilSaid(/the example rests/);
+  const confirmed = async () => (await moldau(['-b', bootstrap, 'consume', 'confirmations', '--until-end'])).out;
+  const confirmations = await confirmed();
+  expect(confirmations).toMatch(/Bought|Sold/);
+  await moldau(['-b', bootstrap, 'topic', 'delete', 'confirmations', '-y']);
+  expect(await moldau(['-b', bootstrap, 'topic', 'undelete', 'confirmations'])).toMatchObject({ code: 0 });
+  expect(await confirmed()).toContain(confirmations);
   const before = rowsIn(data).length;
   await until('SQLite has the orders of new prices', async () => {
     await (await fetch(`${site}/health`)).text();

@@ -27,13 +27,13 @@ export const ORDER_CONFIGS: Readonly<Record<string, string>> = {
   'segment.bytes': String(8 * MIB),
 };
 
-/** Excludes those with {@link RECORD_CONFIGS} from backups. Any other may have records of the user, and stays as it is. */
-export async function boundRecordTopics(client: Client, names: readonly string[]): Promise<void> {
+/** Only if it has {@link RECORD_CONFIGS}. Any other topic may have records of the user, and stays as it is. */
+export async function excludeFromBackups(client: Client, name: string): Promise<void> {
   const isSmall = ({ entries }: ConfigDescription): boolean =>
     Object.entries(RECORD_CONFIGS).every(([setting, value]) =>
       entries.some((entry) => entry.name === setting && entry.value === value),
     );
-  await bound(client, (await describe(client, names)).filter(isSmall), []);
+  await bound(client, (await describe(client, [name])).filter(isSmall), []);
 }
 
 /** Bounds the topics of a streams application or a worker. They are compacted, or trimmed by their reader. */

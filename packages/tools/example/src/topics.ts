@@ -2,7 +2,7 @@ import type { Client, Codec } from '@moldau/client';
 import { MoldauError } from '@moldau/client';
 import { json, string, type Topic, topic } from '@moldau/streams';
 import type { Price } from './market-data.ts';
-import { boundRecordTopics, ORDER_CONFIGS, RECORD_CONFIGS } from './topic-bounds.ts';
+import { excludeFromBackups, ORDER_CONFIGS, RECORD_CONFIGS } from './topic-bounds.ts';
 
 /** `round` counts how often the data has started again. */
 export interface PriceEvent extends Price {
@@ -56,10 +56,8 @@ export async function ensureExampleTopics(client: Client, replicationFactor: num
       if (!(error instanceof MoldauError) || error.code !== 'TOPIC_ALREADY_EXISTS') throw error;
     }
   }
-  await boundRecordTopics(
-    client,
-    topics.map(({ name }) => name),
-  );
+  // The prices are most of the records, about 1 GB a day, and are only replayed from a file.
+  await excludeFromBackups(client, PRICES.name);
 }
 
 /** Returns a codec for JSON that checks each value, because users may `moldau produce` anything to these topics. */
