@@ -59,7 +59,7 @@ test('why: finds a group that is behind over the Kafka protocol too, and the clu
   const kafka = `kafka://${(await admin.describeCluster()).brokers[0]?.kafkaAddress}`;
   await expect
     .poll(async () => (await moldau(['-b', kafka, 'why', 'group', 'billing'])).out, { timeout: 60_000 })
-    .toMatch(/group-behind: orders\/0: group billing has 1 record waiting.*next step: start .*Not checked: queues/s);
+    .toMatch(/Not checked: queues.*group-behind: orders\/0: group billing has 1 record waiting.*next step: start /s);
   await until('the cluster is healthy', async () => (await cluster.run(['cluster', 'health'])).code === 0);
 });
 
@@ -70,11 +70,11 @@ test('why: names the killed broker, also after the controller that knew the caus
   // A busy machine may let the session expire before the probes are refused.
   const cause = 'cause: broker 2 was fenced: (its address refuses connections|no heartbeat for)';
   const election = new RegExp(`orders/0( __\\S+)?: broker 1 became the leader in place of broker 2\n +${cause}`);
-  await untilSaid(['why', 'topic', 'orders:0'], election);
+  await untilSaid(['why', 'topic', 'orders:0', '--events'], election);
   // The event can reach broker 1 before the metadata does.
   await cluster.untilInSync('orders', [1]);
   await cluster.local.kill('controller-11');
-  const out = await untilSaid(['why'], /no-active-controller/);
+  const out = await untilSaid(['why', '--events'], /no-active-controller/);
   expect(out).toMatch(election);
   expect(out).toMatch(
     /under-replicated: orders\/0: the replicas on broker 2 are not up to date\n +since at least 2\d{3}-/,

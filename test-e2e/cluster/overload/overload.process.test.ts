@@ -80,7 +80,7 @@ test.for(['all nodes together', 'each node', 'each broker'])(
     expect(progress.gapMs).toBeLessThan(LIMITED_MS / 3);
     expect(recoveryMs).toBeLessThan(10_000);
     const login = path.join(cluster.directory, 'users/admin/client.properties');
-    const { out } = await moldau(['-b', local.bootstrap.join(), '--command-config', login, 'why']);
+    const { out } = await moldau(['-b', local.bootstrap.join(), '--command-config', login, 'why', '--events']);
     expect(out).toMatch(/broker \d became overloaded.*\n.*Raise its CPU limit/);
   },
 );

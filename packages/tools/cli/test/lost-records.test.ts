@@ -12,7 +12,7 @@ afterAll(() => cluster.close());
 
 const moldau = (line: string) => runCommand(['-b', cluster.bootstrap.join(), ...line.split(' ')], {}, createClient);
 
-test('lost records: why reports a single one, and its remedy moves only the lost position', async () => {
+test('lost records: why ends with a single one, after events only on request, and its remedy moves only the lost position', async () => {
   const client = cluster.client();
   const [admin, producer] = [client.admin(), client.producer({ value: string() })];
   for (const topic of topics) for (const value of 'abc') await producer.send(topic, { value });
@@ -23,6 +23,14 @@ test('lost records: why reports a single one, and its remedy moves only the lost
   );
   const why = async () => (await moldau('why group billing -o json')).out;
   await expect.poll(why, { timeout: 30_000 }).toContain('group billing has lost up to 1 record of orders');
+  const answer = /Wrong now:\n {2}group-lost-records: [^\n]*\n( {4}[^\n]*\n)+$/;
+  const text = async (flags: string) => (await moldau(`why${flags}`)).out;
+  expect(await text('')).toMatch(new RegExp(`^(Not checked.*\\n)*${answer.source}`));
+  for (const flags of [' --events', ' --since 2h', ' --kind broker-registered', ' --limit 1'])
+    expect(await text(flags), flags).toMatch(
+      new RegExp(`^(Events since|The latest)[^]*\\n\\n(Not checked.*\\n)*${answer.source}`),
+    );
+  expect(JSON.parse(await text(' -o json')).items[0].events).not.toEqual([]);
   const [, remedy] = /`moldau group seek GROUP ([^`]*)`/.exec(await why()) ?? [];
   expect(await moldau(`group seek billing ${remedy} --yes`)).toMatchObject({ code: 0 });
   const offsets = await admin.listGroupOffsets('billing');

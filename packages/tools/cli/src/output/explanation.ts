@@ -14,23 +14,23 @@ interface WhyResponse extends Omit<EventPage, 'next'>, Omit<Diagnosis, 'checked'
 const TOPICS_SHOWN_MAX = 3;
 const PARTITIONS_SHOWN_MAX = 8;
 
+/** Ends with the answer, which is what stays on the screen. */
 export function problemsText({ problems, notes, unchecked }: WhyResponse, nowMs: number): string {
   const none = unchecked.length === 0 ? 'Nothing is wrong now.' : 'It is not known whether all is well.';
   const lines = [
-    problems.length === 0 ? none : 'Wrong now:',
-    ...problems.flatMap((problem) => problemLines(problem, nowMs)),
     ...notes.map(({ summary, nextStep }) => `Note: ${summary}; ${nextStep}.`),
     ...unchecked.map(({ part, reason }) => `Not checked: ${part}: ${reason}.`),
+    problems.length === 0 ? none : 'Wrong now:',
+    ...problems.flatMap((problem) => problemLines(problem, nowMs)),
   ];
   return `${lines.map(printable).join('\n')}\n`;
 }
 
-/** The second section. Each event has its cause on the next line. */
+/** The section before the problems. Each event has its cause on the next line. */
 export function eventsText(response: WhyResponse): string {
   const { events, sinceMs, completeSinceMs, unanswered, hasEarlier } = response;
   const from = timeText(Math.max(sinceMs, Math.min(completeSinceMs, events[0]?.timeMs ?? completeSinceMs)));
   const lines = [
-    '',
     events.length === 0
       ? `No events since ${from}.`
       : hasEarlier
@@ -44,6 +44,7 @@ export function eventsText(response: WhyResponse): string {
       ({ role, nodeId, reason }) =>
         `The latest events of ${nodeId < 0 ? 'the controllers' : `${role} ${nodeId}`} may be missing: ${reason}.`,
     ),
+    '',
   ];
   return `${lines.map(printable).join('\n')}\n`;
 }

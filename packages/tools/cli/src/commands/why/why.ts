@@ -19,6 +19,7 @@ import { write } from '../../io.ts';
 import { eventsText, problemsText } from '../../output/explanation.ts';
 
 export interface WhyOptions {
+  readonly events?: boolean;
   readonly since: string;
   readonly kind?: readonly string[];
   readonly limit: number;
@@ -30,7 +31,7 @@ const GROUP_TOPICS_MAX = 20;
 const WITHOUT_EVENTS = ['queue', 'transaction', 'connector', 'application', 'mirror'] as const;
 const SUBJECTS_HINT = `write topic NAME, topic NAME:PARTITION, group NAME, broker ID or controller ID, or a name after one of ${WITHOUT_EVENTS.join(', ')}`;
 
-/** Shows what is wrong now, then the events, the oldest first. */
+/** Shows what is wrong now, after the events if those are asked for. The output for programs always has both. */
 export async function why(
   context: Context,
   words: Readonly<Record<'subject' | 'name', string | undefined>>,
@@ -41,10 +42,11 @@ export async function why(
   const sinceMs = parseTime(parseDurationMs(options.since) === undefined ? options.since : `-${options.since}`, nowMs);
   const { about, ...ofEvents } = subject;
   const filter = { ...ofEvents, sinceMs, kinds: options.kind?.map(kindOf) };
+  const isText = context.options.output === 'table';
   const admin = await context.admin();
   const [{ problems, notes, unchecked }, found] = await Promise.all([
     diagnosisOf(context, subject),
-    about === undefined
+    about === undefined && (options.events === true || !isText)
       ? latestEvents(context, admin, filter, options.limit).catch(unlessUnavailable(context))
       : undefined,
   ]);
@@ -60,11 +62,10 @@ export async function why(
     sinceMs,
     hasEarlier: next !== undefined,
   };
-  if (context.options.output !== 'table')
-    return await context.show({ kind: 'Explanation', columns: [], items: [explanation] });
+  if (!isText) return await context.show({ kind: 'Explanation', columns: [], items: [explanation] });
   await write(
     context.io.stdout,
-    problemsText(explanation, nowMs) + (found === undefined ? '' : eventsText(explanation)),
+    (found === undefined ? '' : eventsText(explanation)) + problemsText(explanation, nowMs),
   );
   return EXIT.done;
 }
@@ -114,7 +115,10 @@ async function checkExists(
   { topic, partition = 0, groupId, nodeId, about }: ProblemFilter,
 ): Promise<void> {
   if (about !== undefined) await checkKnown(context, admin, about);
-  if (groupId !== undefined) await admin.describeGroup(groupId, context.call);
+  if (groupId !== undefined) {
+    const [failure] = (await admin.describeGroups([groupId], context.call)).failures;
+    if (failure !== undefined && failure.listing?.protocolType !== 'share') throw failure.error;
+  }
   if (topic !== undefined) {
     const count = (await admin.describeTopics([topic], context.call))[0]?.partitions.length ?? 0;
     if (partition >= count) throw usageError(`topic ${topic} has partitions 0 to ${count - 1}, not ${partition}`);
