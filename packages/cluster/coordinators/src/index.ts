@@ -26,6 +26,7 @@ export {
   type SyncResponse,
 } from './groups/group-types.ts';
 export { offsetsIn, pendingProducersIn, restoreOffsets } from './groups/kept-offsets.ts';
+export type { MemberReport } from './groups/member-reports.ts';
 export type { DescribedMember, ModernDescription } from './groups/modern/modern-description.ts';
 export type { ModernHeartbeat } from './groups/modern/modern-group.ts';
 export { fromAssignment, type ModernGroupType, toAssignment } from './groups/modern/modern-records.ts';

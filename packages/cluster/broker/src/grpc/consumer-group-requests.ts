@@ -26,7 +26,7 @@ export function consumerGroupHandlers(groups: GroupsOf): RpcHandler[] {
       };
       const own = groups(call);
       const response = await own.modernHeartbeat('consumer', groupId, heartbeat, { needsMemberId: true });
-      if (response.error === undefined) own.reportStuck(groupId, memberId, request.stuckAt);
+      if (response.error === undefined) own.report(groupId, memberId, request);
       const { heartbeatIntervalMs } = response;
       if (response.error !== undefined) {
         const errorCode = errorNumber(response.error);

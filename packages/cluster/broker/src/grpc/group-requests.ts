@@ -85,10 +85,10 @@ function memberHandlers(groups: GroupsOf): RpcHandler[] {
       });
       return SyncGroupResponse.create({ errorCode: outcomeNumber(error), assignment });
     }),
-    unaryHandler(ApiService.groupHeartbeat, ({ groupId, memberId, instanceId, generation, stuckAt }, call) => {
+    unaryHandler(ApiService.groupHeartbeat, ({ groupId, memberId, instanceId, generation, ...report }, call) => {
       const own = groups(call);
       const error = own.heartbeat(groupId, { memberId, instanceId: orNull(instanceId), generation });
-      if (error === undefined || error === 'REBALANCE_IN_PROGRESS') own.reportStuck(groupId, memberId, stuckAt);
+      if (error === undefined || error === 'REBALANCE_IN_PROGRESS') own.report(groupId, memberId, report);
       return Promise.resolve({ errorCode: outcomeNumber(error) });
     }),
     unaryHandler(ApiService.leaveGroup, ({ groupId, members }, call) => {

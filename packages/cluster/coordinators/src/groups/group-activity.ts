@@ -1,10 +1,10 @@
 import { MalformedBytesError } from '@moldau/base';
 import { decodeConsumerAssignment } from '@moldau/kafka-protocol';
-import type { AffectedTopic, StuckRecord } from '@moldau/proto';
+import type { AffectedTopic } from '@moldau/proto';
 import type { GroupShard } from './group-shard.ts';
+import type { MemberReport, MemberReports } from './member-reports.ts';
 import type { ClusterTopics } from './modern/group-draft.ts';
 import { describeModern } from './modern/modern-description.ts';
-import type { StuckRecords } from './stuck-records.ts';
 
 /** Who reads for a consumer group. */
 export interface GroupActivity {
@@ -18,12 +18,11 @@ export interface GroupActivity {
   commitAgeMs(topic: string, partition: number): number;
 }
 
-export interface ActiveMember {
+export interface ActiveMember extends MemberReport {
   readonly clientId: string;
   readonly clientHost: string;
   /** Undefined if its assignment has another format than that of consumers. */
   readonly topics: readonly AffectedTopic[] | undefined;
-  readonly stuckAt?: StuckRecord | undefined;
 }
 
 /** An assignment is read in every step, and changes rarely. */
@@ -33,7 +32,7 @@ export function groupActivity(
   shard: GroupShard,
   groupId: string,
   names: ClusterTopics,
-  stuck: StuckRecords,
+  reports: MemberReports,
 ): GroupActivity {
   const { ageMs } = shard;
   const offsets = shard.offsets.get(groupId);
@@ -43,7 +42,7 @@ export function groupActivity(
   if (modern !== undefined) {
     const members = describeModern(modern, names).members.map(({ memberId, clientId, clientHost, assigned }) => {
       return {
-        stuckAt: stuck.of(groupId, memberId),
+        ...reports.of(groupId, memberId),
         clientId,
         clientHost,
         topics: assigned.map(({ topicName: topic, partitions }) => ({ topic, partitions })),
@@ -56,7 +55,7 @@ export function groupActivity(
   const group = shard.groups.get(groupId);
   const members = [...(group?.members ?? [])].map(({ memberId, clientId, clientHost, assignment }) => {
     return {
-      stuckAt: stuck.of(groupId, memberId),
+      ...reports.of(groupId, memberId),
       clientId,
       clientHost,
       topics: group?.protocolType === 'consumer' ? assignedTopics(assignment) : undefined,

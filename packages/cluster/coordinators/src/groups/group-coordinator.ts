@@ -46,6 +46,7 @@ import {
   type SyncRequest,
   type SyncResponse,
 } from './group-types.ts';
+import { MemberReports } from './member-reports.ts';
 import { heartbeatFault } from './modern/heartbeat-checks.ts';
 import { memberTimes } from './modern/member-times.ts';
 import { describeModern, type ModernDescription } from './modern/modern-description.ts';
@@ -55,7 +56,6 @@ import type { ModernGroupType } from './modern/modern-records.ts';
 import { TopicPatterns } from './modern/topic-patterns.ts';
 import { offsetsTopic } from './offsets-topic.ts';
 import type { OffsetEntry } from './records.ts';
-import { StuckRecords } from './stuck-records.ts';
 
 /** A record key must hold a group id and a topic name. In UTF-8 one UTF-16 unit takes up to three bytes. */
 const GROUP_ID_LENGTH_MAX = 4096;
@@ -163,7 +163,7 @@ export class GroupCoordinator {
   readonly shards: Shards<GroupShard>;
   readonly budgets: GroupContext['budgets'];
   readonly closedTopics: ClosedTopics;
-  readonly stuckRecords: StuckRecords = new StuckRecords();
+  readonly memberReports: MemberReports = new MemberReports();
   readonly #random: Random;
   readonly #others: OtherCoordinators;
   readonly #context: GroupContext;
@@ -236,7 +236,7 @@ export class GroupCoordinator {
   /** Returns undefined if this broker does not coordinate the group now. */
   activity(groupId: string): GroupActivity | undefined {
     const shard = this.shards.of(groupId);
-    return typeof shard === 'string' ? undefined : groupActivity(shard, groupId, this.#patterns, this.stuckRecords);
+    return typeof shard === 'string' ? undefined : groupActivity(shard, groupId, this.#patterns, this.memberReports);
   }
 
   /** For the checkers of the simulation: the partitions whose groups this broker coordinates. */

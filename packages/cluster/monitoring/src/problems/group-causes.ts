@@ -7,6 +7,7 @@ import { durationText, shortened } from '@moldau/base';
 import type { ActiveMember } from '@moldau/coordinators';
 import type { ClusterProblem, ProblemRecord } from '@moldau/proto';
 import type { GroupFacts, Late } from './group-facts.ts';
+import { timeSpentWords } from './time-spent.ts';
 
 /**
  * Rebalances are named as the cause of a group's lag if it has had this many within `REBALANCE_WINDOW_MS` without
@@ -61,7 +62,11 @@ export function whyStalled(facts: GroupFacts, stalled: readonly [Late, ...Late[]
   const record = onlyRecord(facts, holder, worst);
   const stands = `${memberText(holder)} is assigned partition ${place}, and commits no new offsets for it`;
   if (record === undefined) {
-    const cause = `${stands}; the brokers cannot tell whether it is stuck at a particular record`;
+    const spent = timeSpentWords(holder.timeSpent);
+    const known = spent
+      ? `it spends ${spent.shares}`
+      : 'the brokers cannot tell whether it is stuck at a particular record';
+    const cause = `${stands}; ${known}`;
     return {
       cause,
       nextStep: `check that consumer's log for errors, or for a call that does not return; ${IF_NORMAL}`,
@@ -71,11 +76,29 @@ export function whyStalled(facts: GroupFacts, stalled: readonly [Late, ...Late[]
   return { cause, nextStep: `look at that record and in the consumer's log; ${IF_NORMAL}`, record };
 }
 
+/**
+ * Returns the cause and the next step for a group that moves too slowly, from the consumer of its worst partition.
+ *
+ * @param pace what the brokers see by themselves
+ */
+export function whyBehind(facts: GroupFacts, worst: Late, pace: string): Explanation {
+  const explained = repeatedRebalances(facts, worst);
+  if (explained !== undefined) return explained;
+  const holder = facts.activity.members.find((member) => holds(member, worst));
+  const spent = timeSpentWords(holder?.timeSpent);
+  if (holder !== undefined && spent !== undefined)
+    return {
+      cause: `${pace}; ${memberText(holder)} spends ${spent.shares}`,
+      nextStep: `${spent.advice}; ${IF_NORMAL}`,
+    };
+  return {
+    cause: `${pace}; the brokers have no report of where its time goes, which only Moldau's client sends`,
+    nextStep: `make its consumers faster, or add some, up to one for each partition; ${IF_NORMAL}`,
+  };
+}
+
 /** Returns an explanation if the group has rebalanced again and again while it was late. */
-export function repeatedRebalances(
-  { rebalances, wallMs, activity }: GroupFacts,
-  { verdict }: Late,
-): Explanation | undefined {
+function repeatedRebalances({ rebalances, wallMs, activity }: GroupFacts, { verdict }: Late): Explanation | undefined {
   const windowMs = Math.min(verdict.forMs, REBALANCE_WINDOW_MS);
   const during = rebalances.filter(({ timeMs }) => Math.abs(wallMs - timeMs) <= windowMs);
   const [first, last] = [during[0], during.at(-1)];

@@ -2,7 +2,7 @@ import { counted, durationText, getOrCreate, shortened } from '@moldau/base';
 import { ABANDONED_MS, dormantAfterMs, isThrowawayGroup, NORMAL_WAIT_MS, problemOf } from '@moldau/metadata';
 import type { ClusterProblem } from '@moldau/proto';
 import { NO_RECORD, TIME_UNKNOWN } from '../lag/lag-protocol.ts';
-import { IF_NORMAL, repeatedRebalances, whyStalled } from './group-causes.ts';
+import { whyBehind, whyStalled } from './group-causes.ts';
 import type { GroupFacts, Late, WatchedPosition } from './group-facts.ts';
 import { LossRules } from './loss-rules.ts';
 import { type Observation, PartitionProgress } from './partition-progress.ts';
@@ -217,12 +217,11 @@ function lateProblem(facts: GroupFacts, all: readonly Late[]): ClusterProblem[] 
   }
   const { catchUpSeconds, direction } = verdict.trend;
   const summary = `group ${name} is at least ${durationText(verdict.waitMs)} behind, with ${backlog}`;
-  const cause =
+  const pace =
     catchUpSeconds === undefined
       ? `it reads ${direction === 'rising' ? 'more slowly' : 'no faster'} than records arrive`
       : `at its pace it needs ${durationText(catchUpSeconds * 1000)} to catch up`;
-  const nextStep = `make its consumers faster, or add some, up to one for each partition; ${IF_NORMAL}`;
-  return [problemOf('group-behind', { ...about, summary, cause, nextStep, ...repeatedRebalances(facts, worst) })];
+  return [problemOf('group-behind', { ...about, summary, ...whyBehind(facts, worst, pace) })];
 }
 
 function trialNote(facts: GroupFacts, late: readonly Late[]): ClusterProblem[] {

@@ -13,6 +13,7 @@ const memberOf = (topic: string) => ({
   topics: [{ topic, partitions: [0, 1] }],
 });
 const AT_41 = { topic: 't', partition: 0, offset: 41 };
+const SPENT = { handlerMs: 6_000, commitMs: 14_000, fetchMs: 20, otherMs: 0 };
 const GONE = { members: [], emptyMs: 300_000 };
 
 /** Partition 0 of `t` at one second. The group keeps up in partition 1. */
@@ -120,6 +121,19 @@ test.each<[string, Story, string, string]>([
   ],
   ['it hangs before its first commit', () => ({ offset: 0, end: 5, isAssumed: true }), 'stalled', 'never committed'],
   ['it is too slow', (s) => ({ offset: s, end: 5 * s }), 'behind', 'more slowly'],
+  ['its client reports no times', (s) => ({ offset: s, end: 5 * s }), 'behind', 'no report of where its time goes'],
+  [
+    'its consumer tells where its time goes',
+    (s) => ({ offset: s, end: 5 * s, members: [{ ...memberOf('t'), timeSpent: SPENT }] }),
+    'behind',
+    'consumer app on 10.0.0.7 spends 70% of its time waiting for commits, 30% in its handler',
+  ],
+  [
+    'its consumer stands in a commit',
+    () => ({ offset: 41, end: 50, members: [{ ...memberOf('t'), timeSpent: SPENT }] }),
+    'stalled',
+    'commits no new offsets for it; it spends 70% of its time waiting for commits',
+  ],
   ['it stays eight minutes behind', (s) => ({ offset: s, end: s + 480 }), 'behind', 'no faster'],
   ['it crawls while nothing is written', (s) => ({ offset: s, end: s === 0 ? 0 : 2_000 }), 'behind', 'needs 26 min'],
 ])('group rules: report within three minutes, and without a pause, when %s', (_, story, kind, cause) => {

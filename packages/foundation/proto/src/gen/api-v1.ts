@@ -3504,15 +3504,17 @@ export interface GroupHeartbeatRequest {
   readonly instanceId: string;
   readonly generation: number;
   readonly stuckAt: StuckRecord | undefined;
+  readonly timeSpent: TimeSpent | undefined;
 }
 export const GroupHeartbeatRequest: MessageCodec<GroupHeartbeatRequest> = messageCodec<GroupHeartbeatRequest>({
-  empty: () => ({ groupId: '', memberId: '', instanceId: '', generation: 0, stuckAt: undefined }),
+  empty: () => ({ groupId: '', memberId: '', instanceId: '', generation: 0, stuckAt: undefined, timeSpent: undefined }),
   write(w, m) {
     if (m.groupId !== '') w.uint32(10).string(m.groupId);
     if (m.memberId !== '') w.uint32(18).string(m.memberId);
     if (m.instanceId !== '') w.uint32(26).string(m.instanceId);
     if (m.generation !== 0) w.uint32(32).int32(m.generation);
     if (m.stuckAt !== undefined) writeNested(w, 42, StuckRecord, m.stuckAt);
+    if (m.timeSpent !== undefined) writeNested(w, 50, TimeSpent, m.timeSpent);
   },
   read(r, end) {
     let groupId: string = '';
@@ -3520,6 +3522,7 @@ export const GroupHeartbeatRequest: MessageCodec<GroupHeartbeatRequest> = messag
     let instanceId: string = '';
     let generation: number = 0;
     let stuckAt: StuckRecord | undefined = undefined;
+    let timeSpent: TimeSpent | undefined = undefined;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -3538,11 +3541,14 @@ export const GroupHeartbeatRequest: MessageCodec<GroupHeartbeatRequest> = messag
         case 42:
           stuckAt = readNested(r, StuckRecord);
           break;
+        case 50:
+          timeSpent = readNested(r, TimeSpent);
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { groupId, memberId, instanceId, generation, stuckAt };
+    return { groupId, memberId, instanceId, generation, stuckAt, timeSpent };
   },
 });
 
@@ -3586,6 +3592,53 @@ export const StuckRecord: MessageCodec<StuckRecord> = messageCodec<StuckRecord>(
       }
     }
     return { topic, partition, offset, forMs };
+  },
+});
+
+/** Where the last 15 to 30 s of a member have gone. Each moment counts once. The diagnosis of a slow group shows it. */
+export interface TimeSpent {
+  /** The application had records, or waited to retry one. */
+  readonly handlerMs: number;
+  /** It waited for a commit of offsets, or for the end of their transaction. */
+  readonly commitMs: number;
+  /** It waited for records that the brokers have. */
+  readonly fetchMs: number;
+  /** Its partitions were paused, taken away, or read to their ends. */
+  readonly otherMs: number;
+}
+export const TimeSpent: MessageCodec<TimeSpent> = messageCodec<TimeSpent>({
+  empty: () => ({ handlerMs: 0, commitMs: 0, fetchMs: 0, otherMs: 0 }),
+  write(w, m) {
+    if (m.handlerMs !== 0) w.uint32(8).uint32(m.handlerMs);
+    if (m.commitMs !== 0) w.uint32(16).uint32(m.commitMs);
+    if (m.fetchMs !== 0) w.uint32(24).uint32(m.fetchMs);
+    if (m.otherMs !== 0) w.uint32(32).uint32(m.otherMs);
+  },
+  read(r, end) {
+    let handlerMs: number = 0;
+    let commitMs: number = 0;
+    let fetchMs: number = 0;
+    let otherMs: number = 0;
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 8:
+          handlerMs = r.uint32();
+          break;
+        case 16:
+          commitMs = r.uint32();
+          break;
+        case 24:
+          fetchMs = r.uint32();
+          break;
+        case 32:
+          otherMs = r.uint32();
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { handlerMs, commitMs, fetchMs, otherMs };
   },
 });
 
@@ -4580,9 +4633,10 @@ export interface ConsumerGroupHeartbeatRequest {
   /** The partitions that the member has. Absent if they are unchanged. */
   readonly owned: GroupAssignment | undefined;
   readonly stuckAt: StuckRecord | undefined;
+  readonly timeSpent: TimeSpent | undefined;
 }
 export const ConsumerGroupHeartbeatRequest: MessageCodec<ConsumerGroupHeartbeatRequest> = messageCodec<ConsumerGroupHeartbeatRequest>({
-  empty: () => ({ groupId: '', memberId: '', memberEpoch: 0, instanceId: '', rackId: '', rebalanceTimeoutMs: 0, subscription: undefined, assignor: '', owned: undefined, stuckAt: undefined }),
+  empty: () => ({ groupId: '', memberId: '', memberEpoch: 0, instanceId: '', rackId: '', rebalanceTimeoutMs: 0, subscription: undefined, assignor: '', owned: undefined, stuckAt: undefined, timeSpent: undefined }),
   write(w, m) {
     if (m.groupId !== '') w.uint32(10).string(m.groupId);
     if (m.memberId !== '') w.uint32(18).string(m.memberId);
@@ -4594,6 +4648,7 @@ export const ConsumerGroupHeartbeatRequest: MessageCodec<ConsumerGroupHeartbeatR
     if (m.assignor !== '') w.uint32(66).string(m.assignor);
     if (m.owned !== undefined) writeNested(w, 74, GroupAssignment, m.owned);
     if (m.stuckAt !== undefined) writeNested(w, 82, StuckRecord, m.stuckAt);
+    if (m.timeSpent !== undefined) writeNested(w, 90, TimeSpent, m.timeSpent);
   },
   read(r, end) {
     let groupId: string = '';
@@ -4606,6 +4661,7 @@ export const ConsumerGroupHeartbeatRequest: MessageCodec<ConsumerGroupHeartbeatR
     let assignor: string = '';
     let owned: GroupAssignment | undefined = undefined;
     let stuckAt: StuckRecord | undefined = undefined;
+    let timeSpent: TimeSpent | undefined = undefined;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -4639,11 +4695,14 @@ export const ConsumerGroupHeartbeatRequest: MessageCodec<ConsumerGroupHeartbeatR
         case 82:
           stuckAt = readNested(r, StuckRecord);
           break;
+        case 90:
+          timeSpent = readNested(r, TimeSpent);
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { groupId, memberId, memberEpoch, instanceId, rackId, rebalanceTimeoutMs, subscription, assignor, owned, stuckAt };
+    return { groupId, memberId, memberEpoch, instanceId, rackId, rebalanceTimeoutMs, subscription, assignor, owned, stuckAt, timeSpent };
   },
 });
 

@@ -1,5 +1,13 @@
 import { type Ports, present } from '@moldau/base';
-import { type Client, type Diagnosis, type GroupProtocolName, type ProblemFilter, string } from '@moldau/client';
+import {
+  type Client,
+  type Consumer,
+  type Diagnosis,
+  type GroupOptions,
+  type GroupProtocolName,
+  type ProblemFilter,
+  string,
+} from '@moldau/client';
 import { ApiService, SendReportsRequest, WorkReport } from '@moldau/proto';
 import { expect, test } from 'vitest';
 import { GroupWorld } from '../../src/group-world.ts';
@@ -17,6 +25,7 @@ const CALM = {
   quickGroups: true,
 };
 const HOUR_MS = 3_600_000;
+const LATENCY = { startMs: 200, endMs: 201 };
 const ALL_WELL = { problems: [], unchecked: [] };
 
 class ProblemWorld extends GroupWorld {
@@ -227,6 +236,74 @@ test('problems: a consumer that hangs at its first record is found', async () =>
   expect((await world.diagnose()).problems).toMatchObject([
     { cause: expect.stringContaining('commits no new offsets') },
   ]);
+});
+
+test('problems: each slow consumer is told where its time goes', async () => {
+  const world = await ProblemWorld.open(10);
+  const quota = { entity: { clientId: 'throttled' }, values: { consumer_byte_rate: 10_000 } };
+  await world.asAdmin((client) => client.admin().alterQuotas([quota]));
+  type Program = (consumer: Consumer, ports: Ports, client: Client) => Promise<unknown>;
+  const expected: Record<string, unknown> = {};
+  const add = (group: string, where: string, options: Partial<GroupOptions<never, never>>, program: Program): void => {
+    expected[group] = expect.stringMatching(`consumer ${group} on \\S+ spends ([6-9]\\d|100)% of its time ${where}`);
+    world.start(group, (client, ports) =>
+      program(client.consumer({ ...options, group, topics: ['t'], autoCommitIntervalMs: 1_000 }), ports, client),
+    );
+    if (options.autoCommit !== false) return;
+    for (const id of BROKER_IDS) world.world.network.setQuality(group, brokerHost(id), LATENCY);
+  };
+  const [handler, commits, manual] = ['in its handler', 'waiting for commits', { autoCommit: false }];
+  add('loop', handler, {}, async (consumer, ports) => {
+    for await (const _ of consumer) await sleep(ports, 500);
+  });
+  add('retrying', handler, { groupProtocol: 'consumer' }, (consumer) => {
+    let attempts = 0;
+    const handle = () => (attempts++ % 2 === 0 ? Promise.reject(new Error('again')) : undefined);
+    return consumer.run(handle, { retries: 1, retryBackoffMs: 800 });
+  });
+  add('not-waiting', handler, manual, async (consumer, ports) => {
+    let commit: Promise<void> | undefined;
+    for await (const { offset } of consumer) {
+      await sleep(ports, 450);
+      await commit;
+      commit = offset % 2n === 0n ? consumer.commit() : undefined;
+    }
+  });
+  add('committing', commits, manual, async (consumer) => {
+    for await (const _ of consumer) await consumer.commit();
+  });
+  add('at-most-once', commits, manual, (consumer) => consumer.run(() => undefined, { delivery: 'at-most-once' }));
+  add('exactly-once', commits, manual, (consumer, ports, client) =>
+    consumer.run(() => sleep(ports, 100), {
+      delivery: 'exactly-once',
+      producer: client.producer({ transactionalId: 'once' }),
+    }),
+  );
+  add('throttled', 'waiting for fetches', { prefetchBytes: 0 }, (consumer) => consumer.run(() => undefined));
+  add('buffering', 'paused', manual, async (consumer, ports) => {
+    // As a stream application does, it works and commits beside its loop.
+    for await (const { topic, partition, offset } of consumer) {
+      consumer.pause();
+      sleep(ports, 10)
+        .then(() => consumer.commit([{ topic, partition, offset: offset + 1n }]))
+        .then(
+          () => consumer.resume(),
+          (error: unknown) => world.world.fail(error),
+        );
+    }
+  });
+  // The reports at the end must not cover the start of the consumers.
+  await world.run(20_000);
+  world.start('writer', async (client, ports) => {
+    const producer = client.producer({ value: string() });
+    const value = 'x'.repeat(6_000);
+    for (;;) await Promise.all([producer.send('t', { partition: 0, value }), sleep(ports, 200)]);
+  });
+  await world.run(28_000);
+  const { problems } = await world.diagnose();
+  expect(Object.fromEntries(problems.map(({ subject, cause }) => [subject?.name, cause]))).toEqual(expected);
+  expect(new Set(problems.map(({ kind }) => kind))).toEqual(new Set(['group-behind']));
+  expect(problems.find(({ subject }) => subject?.name === 'committing')?.nextStep).toMatch(/^commit less often/);
 });
 
 test('problems: a poison job and a queue without workers are found, and a delayed job is none', async () => {

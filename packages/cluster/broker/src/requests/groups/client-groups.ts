@@ -7,6 +7,7 @@ import {
   type JoinResponse,
   type LeavingMember,
   type MemberInGeneration,
+  type MemberReport,
   type ModernGroupType,
   type ModernHeartbeat,
   type ModernHeartbeatOutcome,
@@ -20,7 +21,7 @@ import {
   type TransactionCommitRequest,
 } from '@moldau/coordinators';
 import type { BrokerState } from '@moldau/metadata';
-import type { OffsetToDelete, StuckRecord } from '@moldau/proto';
+import type { OffsetToDelete } from '@moldau/proto';
 import type { Access } from '../../access/authorization/access.ts';
 import type { NamedAction } from '../../access/authorization/permissions.ts';
 import { Screening } from '../../access/authorization/screening.ts';
@@ -34,7 +35,7 @@ const REBALANCE_TIMEOUT_MS_MAX = INT32_MAX;
 const MEMBER_ID_LENGTH_MAX = 4096;
 
 type Outcomes = readonly (ErrorCode | undefined)[];
-type Response<Method extends Exclude<keyof GroupCoordinator, 'shards' | 'budgets' | 'closedTopics' | 'stuckRecords'>> =
+type Response<Method extends Exclude<keyof GroupCoordinator, 'shards' | 'budgets' | 'closedTopics' | 'memberReports'>> =
   ReturnType<GroupCoordinator[Method]>;
 
 /** The {@link GroupCoordinator} as one client may use it. Both listeners reach groups only through this class. */
@@ -71,8 +72,8 @@ export class ClientGroups {
   }
 
   /** Must follow a heartbeat that was accepted. */
-  reportStuck(groupId: string, memberId: string, record: StuckRecord | undefined): void {
-    this.#groups.stuckRecords.report(groupId, memberId, record);
+  report(groupId: string, memberId: string, report: MemberReport): void {
+    this.#groups.memberReports.report(groupId, memberId, report);
   }
 
   leave(groupId: string, members: readonly LeavingMember[]): Response<'leave'> {

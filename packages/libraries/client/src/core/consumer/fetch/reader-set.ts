@@ -67,6 +67,13 @@ export class ReaderSet {
     return this.#readers.length > 0 && this.#readers.every((reader) => reader.isAtEnd);
   }
 
+  /** Whether only fetches keep records from the application. While a partition is held, another must have unread ones. */
+  get awaitsFetches(): boolean {
+    const free = this.#readers.filter(({ isHeld }) => !isHeld);
+    if (free.length === this.#readers.length) return free.length > 0;
+    return free.some(({ position, highWatermark }) => position < highWatermark);
+  }
+
   /** The record that the application has been handling for the longest time. Unknown while it has a batch. */
   get longestHandled(): HandledRecord | undefined {
     const [oldest] = this.handled;

@@ -175,7 +175,7 @@ export class ClassicProtocol implements MemberProtocol {
     const { settings, coordinator, signal } = this.#parts;
     const { memberId, generation } = this.member;
     const { groupId, instanceId, sessionTimeoutMs } = settings;
-    const request = { groupId, memberId, instanceId, generation, stuckAt: this.#parts.stuckAt?.() };
+    const request = { groupId, memberId, instanceId, generation, ...this.#parts.report?.() };
     const limits = { timeoutMs: Math.ceil(sessionTimeoutMs / 3), signal };
     try {
       const response = await coordinator.ask(ApiService.groupHeartbeat, request, codeOf, limits);

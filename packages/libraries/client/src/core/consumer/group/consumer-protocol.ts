@@ -60,7 +60,7 @@ export class ConsumerProtocol implements MemberProtocol {
     const { groupId } = coordinator;
     try {
       const limits = { timeoutMs: HEARTBEAT_TIMEOUT_MS, signal };
-      const request = { ...this.#request(isFull), stuckAt: this.#parts.stuckAt?.() };
+      const request = { ...this.#request(isFull), ...this.#parts.report?.() };
       const response = await coordinator.ask(ApiService.consumerGroupHeartbeat, request, codeOf, limits);
       const { assignment, memberEpoch: epoch, heartbeatIntervalMs: intervalMs } = response;
       const error = errorOf(response.errorCode);

@@ -22,6 +22,7 @@ import { withOwnMetadata } from './offset-marks.ts';
 import { PartitionChanges } from './partition-changes.ts';
 import { watchStuckRecord } from './stuck-record.ts';
 import { SubscribedTopics } from './subscribed-topics.ts';
+import { TimeMeter } from './time-meter.ts';
 
 /** Interface of a membership to its consumer. */
 export interface MembershipHooks {
@@ -54,6 +55,7 @@ export class GroupMembership {
   readonly #partitions: PartitionChanges;
   readonly #ended: EndedMembers;
   readonly #topics: SubscribedTopics;
+  readonly #meter: TimeMeter;
   readonly #aborter = new LinkedAbortController();
   #unsubscribe: (() => void) | undefined;
   readonly #started = Promise.withResolvers<void>();
@@ -82,13 +84,14 @@ export class GroupMembership {
     this.#coordinator = new Coordinator(source, settings.groupId);
     this.#topics = new SubscribedTopics(source, settings.topics);
     this.#ended = new EndedMembers(source, settings, this.#aborter);
+    this.#meter = new TimeMeter(this.#nowMs());
     const stuckAt = watchStuckRecord(source.ports.clock, hooks.readers);
     const parts = {
       source,
       settings,
       coordinator: this.#coordinator,
       topics: this.#topics,
-      stuckAt,
+      report: () => ({ stuckAt: stuckAt(), timeSpent: this.#meter.report(hooks.readers.awaitsFetches, this.#nowMs()) }),
       signal: this.#aborter,
     };
     this.#protocol = settings.groupProtocol === 'consumer' ? new ConsumerProtocol(parts) : new ClassicProtocol(parts);
@@ -178,14 +181,21 @@ export class GroupMembership {
    * Infinity if there are none.
    */
   polled(busySinceMs: number = Infinity): void {
-    this.#busySinceMs = busySinceMs;
+    const nowMs = this.#nowMs();
+    this.#busy(busySinceMs, nowMs);
     this.#partitions.handedBack();
-    this.#joinIfOut();
+    this.#joinIfOut(nowMs);
   }
 
-  #joinIfOut(): void {
+  #busy(sinceMs: number, nowMs: number): void {
+    // A record of a run is also handled while it waits for its next attempt.
+    this.#meter.holds(sinceMs < Infinity || this.#hooks.readers.handled.size > 0, nowMs);
+    if (sinceMs !== this.#busySinceMs) this.#meter.wentOn();
+    this.#busySinceMs = sinceMs;
+  }
+
+  #joinIfOut(nowMs: number): void {
     const isOut = this.#member.state === 'out' && this.#protocol.hasJoined && !this.hasFailed && !this.#isClosing;
-    const nowMs = this.#nowMs();
     // With a handler that is still stuck, the member would have to leave again at once.
     if (isOut && nowMs < this.#busySinceMs + this.#settings.maxPollIntervalMs) this.#run(this.#member.start(nowMs));
   }
@@ -229,7 +239,8 @@ export class GroupMembership {
   }
 
   handedOut(): void {
-    this.#busySinceMs = this.#nowMs();
+    const nowMs = this.#nowMs();
+    this.#busy(nowMs, nowMs);
   }
 
   /** @throws MoldauError */
@@ -256,18 +267,37 @@ export class GroupMembership {
       throw new MoldauError(this.#isClosing ? 'CLOSED' : 'INVALID_ARGUMENT', message, { topic, partition });
     }
     const signal = new LinkedAbortController(this.#aborter, options.signal);
+    const ended = this.#commitBegan();
+    // The offsets of a transaction are committed only when it ends.
+    transaction?.onEnded(ended);
+    let isStaged = false;
     try {
       if (transaction === undefined) await this.commits.commit(offsets, { timeoutMs, signal });
       else await this.commits.commitIn(transaction, offsets, { timeoutMs, signal });
+      isStaged = transaction !== undefined;
     } finally {
+      if (!isStaged) ended();
       signal.unlink();
     }
+  }
+
+  /** Counts the time for commits until the result is called. That may happen repeatedly. */
+  #commitBegan(): () => void {
+    // A loop that has asked for more records does not wait for a commit beside it.
+    if (this.#busySinceMs === Infinity && !this.#hooks.readers.hasTaken) return () => undefined;
+    const commit = this.#meter.commitBegan(this.#nowMs());
+    return () => this.#meter.commitEnded(commit, this.#nowMs());
   }
 
   /** Commits all processed records that are not committed yet. No earlier commit can undo that. @throws MoldauError */
   async commitProcessed(signal: AbortSignalLike): Promise<void> {
     const commits = this.#committer.processed(this.#hooks.readers.all);
-    await this.#committer.commit(commits, { timeoutMs: COMMIT_TIMEOUT_MS, signal, mustLast: true });
+    const ended = this.#commitBegan();
+    try {
+      await this.#committer.commit(commits, { timeoutMs: COMMIT_TIMEOUT_MS, signal, mustLast: true });
+    } finally {
+      ended();
+    }
   }
 
   /** Whether {@link commitProcessed} is rejected until {@link replaceMember} has fenced an earlier commit. */
@@ -433,7 +463,7 @@ export class GroupMembership {
     this.#run(this.#member.changed(this.#nowMs()));
     this.#storeStartsSoon();
     // The application may have asked for records while `onLost` ran.
-    this.#joinIfOut();
+    this.#joinIfOut(this.#nowMs());
   }
 
   get #unstored(): readonly PartitionReader[] {

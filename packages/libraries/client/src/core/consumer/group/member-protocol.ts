@@ -1,5 +1,5 @@
 import { type AbortSignalLike, type ErrorCode, errorCodeFromNumber, NO_ERROR } from '@moldau/base';
-import type { StuckRecord } from '@moldau/proto';
+import type { GroupHeartbeatRequest } from '@moldau/proto';
 import type { PartitionName } from '../../base/partition-name.ts';
 import type { ClientParts } from '../../cluster/client-parts.ts';
 import type { Coordinator } from '../../cluster/coordinator/coordinator.ts';
@@ -54,8 +54,8 @@ export interface ProtocolParts {
   readonly settings: ClientGroupSettings;
   readonly coordinator: Coordinator;
   readonly topics: SubscribedTopics;
-  /** Called for each heartbeat. */
-  readonly stuckAt?: () => StuckRecord | undefined;
+  /** Returns what a heartbeat tells the diagnosis. Called once for each. */
+  readonly report?: () => Pick<GroupHeartbeatRequest, 'stuckAt' | 'timeSpent'>;
   /** Ends all requests. */
   readonly signal: AbortSignalLike;
 }
