@@ -17,7 +17,7 @@ export const priceSource: SourceConnector = defineSource({
     skip: field.long({ doc: 'Number of prices to leave out, if there is no offset yet.', default: 0, min: 0 }),
   },
   isExactlyOnce: () => true,
-  topics: ({ topic }) => [topic],
+  topics: ({ topic }) => ({ topic: [topic] }),
   checkOffset: ({ offset }) =>
     offset === null ||
     [offset['published'], offset['turn'] ?? 0].every((it) => Number.isSafeInteger(it) && Number(it) >= 0)

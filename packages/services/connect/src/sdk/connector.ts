@@ -100,8 +100,8 @@ export interface SourceConnector<S extends ConfigSchema = ConfigSchema> extends 
   tasksMax?(config: ConfigOf<S>): number;
   /** Whether a task continues exactly at its committed offsets. Default: false. */
   isExactlyOnce?(config: ConfigOf<S>): boolean;
-  /** Returns those of its topics that the configuration names. The worker checks that they take its transactions. Default: none. */
-  topics?(config: ConfigOf<S>): readonly string[];
+  /** Returns those of its topics that the configuration names, by their settings. The worker checks the names, and that they take its transactions. Default: none. */
+  topics?(config: ConfigOf<S>): Readonly<Record<string, readonly string[]>>;
   /** Whether the worker creates a missing topic. Otherwise the task restarts until it exists. Default: true. */
   readonly createsTopics?: boolean;
   /**

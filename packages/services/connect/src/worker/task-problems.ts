@@ -1,6 +1,6 @@
 /** Finds out, before a connector is stored, which of its files and topics would make its tasks fail. */
 import { allowedPath, PathError } from '../sdk/allowed-path.ts';
-import type { ConfigProblems, RawConfig } from '../sdk/config.ts';
+import type { ConfigProblems } from '../sdk/config.ts';
 import { configOf } from '../sdk/parse-config.ts';
 import type { Plugin } from '../sdk/plugin.ts';
 import { checkTopic } from './connector-settings.ts';
@@ -23,16 +23,9 @@ export function taskProblems(
       problems.set(setting, secretRedactor(secrets)(error.message));
     }
   }
-  for (const topic of knownTopics(plugins, resolved)) {
-    const problem = checkTopic(topic);
-    if (problem !== undefined) problems.set(settingOf(topic, resolved), problem);
+  for (const [setting, topics] of Object.entries(knownTopics(plugins, resolved))) {
+    const [problem] = topics.flatMap((topic) => checkTopic(topic) ?? []);
+    if (problem !== undefined) problems.set(setting, problem);
   }
   return Object.fromEntries(problems);
-}
-
-/** Returns the setting that the name of a topic begins with. */
-function settingOf(topic: string, config: RawConfig): string {
-  const isStart = ([name, value]: readonly [string, string]): boolean =>
-    name.includes('topic') && value.trim() !== '' && topic.startsWith(value.trim());
-  return Object.entries(config).find(isStart)?.[0] ?? 'connector.class';
 }

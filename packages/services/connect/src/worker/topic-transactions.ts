@@ -16,7 +16,7 @@ export async function transactionProblems(
   { client, plugins }: { readonly client: Client; readonly plugins: readonly Plugin[] },
   resolved: RawConfig,
 ): Promise<ConfigProblems> {
-  const topics = knownTopics(plugins, resolved).slice(0, TOPICS_MAX);
+  const topics = Object.values(knownTopics(plugins, resolved)).flat().slice(0, TOPICS_MAX);
   const keyed = await topicsWithKeyIndex(client, topics);
   if (keyed.length === 0) return {};
   return {
@@ -24,13 +24,16 @@ export async function transactionProblems(
   };
 }
 
-/** Returns the topics that a source names; none if a transform may send the records elsewhere. */
-export function knownTopics(plugins: readonly Plugin[], resolved: RawConfig): readonly string[] {
+/** Returns the topics that a source names, by their settings; none if a transform may send the records elsewhere. */
+export function knownTopics(
+  plugins: readonly Plugin[],
+  resolved: RawConfig,
+): Readonly<Record<string, readonly string[]>> {
   const connector = findConnector(plugins, resolved);
   const mayRoute = (plugin: Plugin): boolean =>
     !BUILT_IN_PLUGINS.includes(plugin) || ROUTERS.some((each) => each === plugin);
-  if (connector?.type !== 'source' || transformsOf(resolved, plugins).some(mayRoute)) return [];
-  return connector.topics?.(configOf(connector, resolved)) ?? [];
+  if (connector?.type !== 'source' || transformsOf(resolved, plugins).some(mayRoute)) return {};
+  return connector.topics?.(configOf(connector, resolved)) ?? {};
 }
 
 /** Leaves out topics that are missing, or whose configs are hidden. To write needs no right to see them. */

@@ -28,7 +28,7 @@ export const numbers = defineSource({
   },
   tasksMax: ({ parts }) => parts,
   isExactlyOnce: ({ parts }) => parts < 100,
-  topics: ({ topic }) => [topic],
+  topics: ({ topic }) => ({ topic: [topic] }),
   checkOffset: ({ offset }) => (offset === null || 'next' in offset ? undefined : 'An offset needs next.'),
   async *poll({ connector, config, taskId, taskCount, offset, signal, reject }) {
     const parts = Array.from({ length: config.parts }, (_, part) => part).filter((part) => part % taskCount === taskId);

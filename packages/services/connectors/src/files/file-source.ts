@@ -74,7 +74,7 @@ export const fileSource: SourceConnector = defineSource({
     'After a rotation it reads the old file to its end, if that is still in the folder and not compressed. Then it reads the newer rotated files, if their names append a number or a date, such as `app.log.1`.',
   config: CONFIG,
   isExactlyOnce: () => true,
-  topics: ({ topic }) => [topic],
+  topics: ({ topic }) => ({ topic: [topic] }),
   files: ({ file }) => ({ file }),
   checkOffset({ partition, offset }) {
     if (typeof partition['filename'] !== 'string')

@@ -86,7 +86,9 @@ export const kafkaSource: SourceConnector = defineSource({
   foreign: OTHER_CLIENT_SETTINGS,
   tasksMax: () => Number.MAX_SAFE_INTEGER,
   isExactlyOnce: () => true,
-  topics: (config) => config['source.topics'].map((name) => config['topic.prefix'] + name),
+  topics: ({ 'source.topics': names, 'topic.prefix': prefix }) => ({
+    [prefix === '' ? 'source.topics' : 'topic.prefix']: names.map((name) => prefix + name),
+  }),
   checkOffset,
   async *poll(context) {
     const { signal, logger } = context;

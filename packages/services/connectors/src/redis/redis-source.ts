@@ -53,7 +53,7 @@ export const redisSource: SourceConnector = defineSource({
   check: (config) => checkRedis(config),
   tasksMax: (config) => config['redis.streams'].length,
   isExactlyOnce: () => true,
-  topics: ({ topic }) => [topic],
+  topics: ({ topic }) => ({ topic: [topic] }),
   checkOffset: ({ partition, offset }) =>
     typeof partition['stream'] === 'string' && (offset === null || positionOf(offset) !== undefined)
       ? undefined

@@ -53,7 +53,7 @@ export const sqlSource: SourceConnector = defineSource({
   isExactlyOnce: (config) => config.mode.includes('incrementing'),
   topics(config) {
     const names = queryOf(config) === '' ? config['table.whitelist'] : [''];
-    return names.map((name) => topicName(config['topic.prefix'] + name));
+    return { 'topic.prefix': names.map((name) => topicName(config['topic.prefix'] + name)) };
   },
   checkOffset({ partition: { table, query }, offset }) {
     if (typeof (table ?? query) !== 'string') return 'The partition needs `table` or `query`.';
