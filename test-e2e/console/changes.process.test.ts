@@ -334,7 +334,7 @@ describe('console changes', () => {
     await fetch(`${site.workerUrl}/connectors/in/config`, request);
     await fill(dialog, { 'Settings as JSON': `{${config}, "note": 1.10}` });
     await press(dialog, 'Save');
-    await shown(page, 'after you had read it');
+    await shown(page, 'it has other settings');
     await press(dialog, 'Cancel');
     await shown(page, 'batch.size');
     await press(await openDialog(page, 'Edit'), 'Edit as JSON');
@@ -363,7 +363,7 @@ describe('console changes', () => {
     await refused('Delete subject', 'has the versions 1, 2 now');
     await openDialog(page, 'Change compatibility', { Compatibility: 'None' });
     await site.registry.setConfig({ compatibilityLevel: 'FULL' }, { subject: 'raced' });
-    await refused('Save', 'The setting is FULL now');
+    await refused('Save', 'it is FULL now');
   });
 
   test('the preferred leaders are elected', async (context) => {

@@ -1,10 +1,12 @@
 /** The routes below /connectors, except offsets. Each one first reads the topics to their ends. */
 import { createHash } from 'node:crypto';
 import { isDeepStrictEqual } from 'node:util';
+import { conflictText } from '@moldau/base';
 import { hasOwnLogin } from '@moldau/http';
 import type { RawConfig } from '../sdk/config.ts';
 import {
   type ConnectorRecord,
+  configRevisionOf,
   runOf,
   type TargetState,
   taskNumbers,
@@ -148,6 +150,8 @@ async function configure(
     const config = { name, ...configFrom(current) };
     if (config.name !== name || name !== name.trim())
       throw new RestError(400, 'The name in the configuration must be that of the connector, without outer blanks');
+    // Otherwise the answer to an outdated version would tell whether a guessed secret is the stored one.
+    if (!isDeepStrictEqual(hiddenConfig(parts.plugins, config), config)) checkVersion(parts, { name, query }, current);
     const { plan, problems } = await validateRequest(parts, { stored: current.config, given: config });
     // A repeated request finds its own change, which is no conflict.
     if (plan !== undefined && isDeepStrictEqual({ ...current, ...plan }, current)) return current;
@@ -169,11 +173,14 @@ async function configure(
 }
 
 /**
- * Returns a hash of a connector's settings, which a stop or a restart does not change. It leaves out the secrets, which
- * could be guessed from it.
+ * Returns a hash of a connector's settings, which a stop or a restart does not change. The secrets could be guessed from
+ * it, so the revision of the settings stands for them. That alone is not enough, because a worker of 0.3.0 does not raise it.
  */
-function versionOf({ plugins }: WorkerParts, { config }: ConnectorRecord): string {
-  const settings = JSON.stringify(Object.entries(hiddenConfig(plugins, config)).sort());
+function versionOf({ plugins }: WorkerParts, record: ConnectorRecord): string {
+  const settings = JSON.stringify([
+    configRevisionOf(record),
+    Object.entries(hiddenConfig(plugins, record.config)).sort(),
+  ]);
   return createHash('sha256').update(settings).digest('hex').slice(0, 16);
 }
 
@@ -185,11 +192,8 @@ function checkVersion(
 ): void {
   const expected = query.get('expected_version');
   if (expected === null || expected === versionOf(parts, record)) return;
-  const change = record.state === 'DELETED' ? 'deleted' : 'changed';
-  throw new RestError(
-    409,
-    `Connector ${name} was ${change} after you had read it, so nothing was done. Read it again.`,
-  );
+  const difference = record.state === 'DELETED' ? 'it was deleted' : 'it has other settings';
+  throw new RestError(409, conflictText(`Connector ${name}`, difference));
 }
 
 async function remove(parts: WorkerParts, request: RestRequest): Promise<Reply> {

@@ -24,6 +24,8 @@ export interface ConnectorRecord extends ConnectorPlan {
   readonly state: TargetState | 'DELETED';
   /** Revision at which the tasks were last replaced. It is part of their transactional ids. */
   readonly epoch: number;
+  /** Revision at which the configuration was last set. Read it with {@link configRevisionOf}. */
+  readonly configRevision?: number;
   /** Revision of the last requested restart, by task. */
   readonly restarts: Readonly<Record<number, number>>;
   /** Earlier tasks with transactions, which are not fenced yet. */
@@ -61,9 +63,15 @@ export function withNewTasks(
     ...changes,
     revision,
     epoch: revision,
+    configRevision: changes.config === undefined ? configRevisionOf(current) : revision,
     restarts: {},
     zombies: hasZombies ? [...zombies, { epoch, taskCount }] : zombies,
   };
+}
+
+/** The records of 0.3.0 have none. Their epoch has also risen with each new configuration. */
+export function configRevisionOf({ configRevision, epoch }: ConnectorRecord): number {
+  return configRevision ?? epoch;
 }
 
 export function withState(current: ConnectorRecord, state: TargetState): ConnectorRecord {

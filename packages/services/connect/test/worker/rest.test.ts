@@ -112,6 +112,18 @@ describe('REST API', () => {
     expect(await statusOfPut('1')).toBe(409);
   });
 
+  test('a new password changes the version, and an old version tells nothing about a guessed one', async () => {
+    const at = '/connectors/secretive';
+    const config = { ...source, password: 'first' };
+    await rig.call('POST', '/connectors', { name: 'secretive', config, initial_state: 'STOPPED' });
+    const query = `?expected_version=${(await rig.get(`${at}?expand=version`)).version}`;
+    const statuses: number[] = [];
+    for (const password of ['second', 'third', 'second'])
+      statuses.push((await rig.call('PUT', `${at}/config${query}`, { ...source, password })).status);
+    expect(statuses).toEqual([200, 409, 409]);
+    await rig.call('DELETE', at);
+  });
+
   test.for([
     ['POST', '/connectors', [], 400],
     ['POST', '/connectors', { name: 'x' }, 400],

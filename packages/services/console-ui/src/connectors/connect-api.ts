@@ -1,4 +1,5 @@
 /** The part of Kafka Connect's REST API that the pages use. */
+import { conflictText } from '@moldau/base';
 import { get, send } from '../api/request.ts';
 import { useLoad } from '../api/use-load.ts';
 import { encoded, link, queryOf } from '../state/address.ts';
@@ -103,7 +104,7 @@ export async function replaceConnector(
   const path = workersPath(workers) + encoded`/connectors/${shown.name}`;
   const textOf = (settings: Config): string => JSON.stringify(Object.entries(settings).sort());
   if (shown.version === undefined && textOf(await get<Config>(`${path}/config`)) !== textOf(shown.config))
-    throw new Error(`Connector ${shown.name} was changed after you had read it, so nothing was done. Read it again.`);
+    throw new Error(conflictText(`Connector ${shown.name}`, 'it has other settings'));
   const query = queryOf({ expected_version: shown.version });
   await (config === 'delete' ? send('DELETE', path + query) : send('PUT', `${path}/config${query}`, config));
 }

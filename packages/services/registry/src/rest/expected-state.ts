@@ -1,5 +1,5 @@
 /** The parameters by which a change names the state that it was planned on. A request without them is not checked. */
-import { quoted } from '@moldau/base';
+import { conflictText, quoted } from '@moldau/base';
 import { Rejection } from '../core/rejection.ts';
 import type { Call } from './route.ts';
 
@@ -18,13 +18,17 @@ export function checkVersions(
   if (expected === undefined || isRepeated) return;
   const live = state.versions(subject).flatMap(({ version, deleted }) => (deleted ? [] : version));
   const now = live.length === 0 ? 'no version' : `the version${live.length > 1 ? 's' : ''} ${live.join(', ')}`;
-  check(expected, live.join() || 'none', `Subject ${quoted(subject)} has ${now} now`);
+  check(expected, live.join() || 'none', conflictText(`Subject ${quoted(subject)}`, `it has ${now} now`));
 }
 
 /** Checks `expected_id`: the id of the schema of a version. @throws Rejection */
 export function checkId({ request, state }: Call, version: number): void {
   const id = state.version({ subject: request.subject, version })?.id;
-  check(request.query('expected_id'), String(id), `Version ${version} has another schema now, with the id ${id}`);
+  check(
+    request.query('expected_id'),
+    String(id),
+    conflictText(`Version ${version}`, `it has another schema now, with the id ${id}`),
+  );
 }
 
 /**
@@ -38,10 +42,10 @@ export function checkValue(
   { now, wanted }: { readonly now: string | undefined; readonly wanted: string | undefined },
 ): void {
   const expected = request.query('expected_value');
-  if (now !== wanted) check(expected, now ?? 'none', `The setting is ${now ?? 'that of the registry'} now`);
+  if (now !== wanted)
+    check(expected, now ?? 'none', conflictText('The setting', `it is ${now ?? 'that of the registry'} now`));
 }
 
-function check(expected: string | undefined, actual: string, fact: string): void {
-  if (expected !== undefined && expected !== actual)
-    throw new Rejection('conflict', `${fact}, so nothing was changed. Read it again.`);
+function check(expected: string | undefined, actual: string, message: string): void {
+  if (expected !== undefined && expected !== actual) throw new Rejection('conflict', message);
 }
