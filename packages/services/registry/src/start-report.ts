@@ -1,4 +1,4 @@
-import { type Logger, shortened } from '@moldau/base';
+import { type Logger, nameSlip, shortened } from '@moldau/base';
 import { withheldMetadata } from './core/data-contract.ts';
 import type { RegistryState } from './core/registry-state.ts';
 import { configWarnings } from './core/settings.ts';
@@ -15,6 +15,10 @@ export async function reportStored(
 ): Promise<void> {
   for (const [subject, config] of state.configs)
     for (const reason of configWarnings(config)) logger.warn('registry.ignored', { subject, reason });
+  for (const subject of state.subjects()) {
+    const reason = nameSlip('subject', subject);
+    if (reason !== undefined) logger.warn('registry.subject_unmatched', { subject, reason });
+  }
   const versions = state.subjects().flatMap((subject) => state.versions(subject));
   let unreadable = 0;
   for (const stored of versions) {

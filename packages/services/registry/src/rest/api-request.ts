@@ -1,4 +1,4 @@
-import { quoted } from '@moldau/base';
+import { nameSlip, quoted } from '@moldau/base';
 import { type HttpEnv, mediaType, readText } from '@moldau/http';
 import { CONTENT_TYPE, DEFAULT_CONTEXT, qualified } from '@moldau/registry-client';
 import type { Context } from 'hono';
@@ -72,6 +72,12 @@ export class ApiRequest {
   /** Notes that a part of the request has no effect. */
   warn(...sentences: readonly string[]): void {
     for (const sentence of sentences) if (this.#warnings.size < WARNINGS_MAX) this.#warnings.add(sentence);
+  }
+
+  /** Warns if the name of a stored subject matches nothing. */
+  warnOfSlip(subject: string): void {
+    const slip = nameSlip('subject', subject);
+    if (slip !== undefined) this.warn(slip);
   }
 
   /** Warns of the other fields of the body, unless they are off. */

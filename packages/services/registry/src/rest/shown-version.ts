@@ -7,6 +7,7 @@ import type { Call } from './route.ts';
 export function shownVersion({ request }: Call, version: Version): SchemaVersion {
   const { isForeign: _isForeign, encrypted: _encrypted, ...shown } = version;
   request.warn(...withheldMetadata(version));
+  request.warnOfSlip(version.subject);
   return shown;
 }
 

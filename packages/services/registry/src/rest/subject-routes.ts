@@ -76,7 +76,9 @@ function subjects({ request, state }: Call): string[] {
   const prefix = request.prefix(ANY_CONTEXT);
   const isListed = (subject: string): boolean =>
     visibility === 'all' || state.versions(subject).every(({ deleted }) => deleted) === (visibility === 'deleted');
-  return request.page(state.subjects().filter((subject) => hasPrefix(subject, prefix) && isListed(subject)));
+  const listed = request.page(state.subjects().filter((subject) => hasPrefix(subject, prefix) && isListed(subject)));
+  for (const subject of listed) request.warnOfSlip(subject);
+  return listed;
 }
 
 function versionNumbers({ request, state }: Call): number[] {

@@ -1,8 +1,9 @@
-import { indentJson, printableLines } from '@moldau/base';
+import { indentJson, nameSlip, printableLines } from '@moldau/base';
 import type { Schema, SchemaDefinition, SchemaVersion } from '@moldau/registry-client';
 import { EXIT, usageError } from '../../cli-error.ts';
 import type { Context } from '../../context.ts';
 import { write } from '../../io.ts';
+import { warnOfSlips } from '../../output/name-slips.ts';
 import type { Column } from '../../output/table.ts';
 import { type RegistryFlags, versionOf, withRegistry } from './connection.ts';
 import { type FileFlags, readSchemaFile } from './schema-file.ts';
@@ -37,6 +38,10 @@ export function list(
       subject === undefined
         ? await registry.schemas({ ...context.call, subjectPrefix: prefix, deleted, latestOnly: true })
         : found;
+    warnOfSlips(
+      context,
+      versions.map((each) => nameSlip('subject', each.subject)),
+    );
     return await context.show<Listed>({
       kind: 'SchemaVersionList',
       items: versions.map(({ schema: _text, ...others }) => others),
