@@ -157,6 +157,11 @@ describe('SCRAM credentials', () => {
     ['both mechanisms', { upsertions: [upsertion('a'), upsertion('a', { mechanism: 'sha-512' })] }, { a: 'ok' }],
     ['a new one', { upsertions: [upsertion('a')], expectedExists: false }, { a: 'ok' }],
     ['a deleted one', { upsertions: [upsertion('a')], expectedExists: true }, { a: 'CONFLICT' }],
+    [
+      'the deletion of one with another version',
+      { deletions: [{ user: 'known', mechanism: 'sha-256' }], expectedVersions: [{ user: 'known', version: 'old' }] },
+      { known: 'CONFLICT' },
+    ],
     ['no user', { upsertions: [upsertion('')] }, { '': 'UNACCEPTABLE_CREDENTIAL' }],
     ['too few iterations', { upsertions: [upsertion('a', { iterations: 4095 })] }, { a: 'UNACCEPTABLE_CREDENTIAL' }],
     ['too many iterations', { upsertions: [upsertion('a', { iterations: 16_385 })] }, { a: 'UNACCEPTABLE_CREDENTIAL' }],

@@ -45,6 +45,25 @@ export function userConflict(name: string, { expected, present }: States<boolean
     : conflictText(`user ${name}`, 'it was deleted');
 }
 
+/** Bytes of each salt in the version of a user. */
+const SALT_BYTES_TOLD = 6;
+
+/** Returns a text that changes with a user's password. It has only parts of the salts, which a login shows to anybody. */
+export function userVersion(credentials: readonly { readonly salt: Uint8Array | undefined }[]): string {
+  const textOf = (salt: Uint8Array): number =>
+    salt.subarray(0, SALT_BYTES_TOLD).reduce((sum, byte) => sum * 256 + byte, 0);
+  return credentials
+    .flatMap(({ salt }) => (salt === undefined ? [] : textOf(salt).toString(36)))
+    .sort()
+    .join('-');
+}
+
+/** The states come from {@link userVersion}. That is empty for a missing user and over Kafka's protocol, and then not compared. */
+export function userVersionConflict(name: string, { expected, present }: States<string>): string | undefined {
+  if (!expected || present === '' || expected === present) return undefined;
+  return conflictText(`user ${name}`, 'it has another password, or was created again');
+}
+
 /** Returns the message of a CONFLICT. */
 export function conflictText(subject: string, difference: string): string {
   return `${subject} has changed since this was planned: ${difference}. Look at it again, and decide anew`;

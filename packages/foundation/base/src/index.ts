@@ -32,6 +32,8 @@ export {
   replicasConflict,
   topicConflict,
   userConflict,
+  userVersion,
+  userVersionConflict,
 } from './conflicts.ts';
 export { CONNECTION_LIMITS, ConnectionCount, type ConnectionLimits } from './connection-limit.ts';
 export * from './decimal.ts';

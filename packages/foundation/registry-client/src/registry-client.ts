@@ -46,6 +46,8 @@ type Paged = Deleted & { offset: number; limit: number };
 type Scope = { subject: string };
 /** The option `normalize`. With `normalize`, differences of notation do not make a new schema. */
 type Normalized = { normalize: boolean };
+/** The live versions that the subject must have. Otherwise Moldau's registry answers 409; others ignore this, as they do `expectedId` and `expectedLevel`. */
+type ExpectedVersions = { expectedVersions: readonly number[] };
 
 /**
  * The client of a registry with Confluent's REST API. It needs no closing. Only `schemaById`, `schemaByGuid` and
@@ -97,10 +99,14 @@ export class RegistryClient {
   async register(
     subject: string,
     schema: SchemaDefinition,
-    options: Options<Normalized & { id: number; version: number }> = {},
+    options: Options<Normalized & ExpectedVersions & { id: number; version: number }> = {},
   ): Promise<number> {
     const { normalize, id, version } = options;
-    const call = { ...options, query: { normalize }, body: { ...bodyOf(schema), id, version } };
+    const call = {
+      ...options,
+      query: { normalize, ...versionsQuery(options) },
+      body: { ...bodyOf(schema), id, version },
+    };
     return integerOf(
       objectOf(await this.#transport.send('POST', `/subjects/${subjectSegment(subject)}/versions`, call))['id'],
     );
@@ -264,18 +270,24 @@ export class RegistryClient {
   }
 
   /** Returns the deleted versions. A permanent delete needs a soft delete before it. */
-  async deleteSubject(subject: string, options: Options<{ permanent: boolean }> = {}): Promise<number[]> {
-    return listOf(await this.#delete(`/subjects/${subjectSegment(subject)}`, options), integerOf);
+  async deleteSubject(
+    subject: string,
+    options: Options<ExpectedVersions & { permanent: boolean }> = {},
+  ): Promise<number[]> {
+    return listOf(
+      await this.#delete(`/subjects/${subjectSegment(subject)}`, options, versionsQuery(options)),
+      integerOf,
+    );
   }
 
   /** Returns the deleted version. A permanent delete needs a soft delete before it. */
   async deleteVersion(
     subject: string,
     version: number | 'latest',
-    options: Options<{ permanent: boolean }> = {},
+    options: Options<{ permanent: boolean; expectedId: number }> = {},
   ): Promise<number> {
     const name = options.permanent ? await this.#amongDeleted(subject, version, options) : version;
-    return integerOf(await this.#delete(versionPath(subject, name), options));
+    return integerOf(await this.#delete(versionPath(subject, name), options, { expected_id: options.expectedId }));
   }
 
   /** Returns the settings that apply. With `defaultToGlobal: false`, a subject without its own is an error. */
@@ -284,10 +296,11 @@ export class RegistryClient {
   }
 
   /** Changes the given settings and keeps the others. */
-  async setConfig(config: RegistryConfig, options: Options<Scope> = {}): Promise<void> {
+  async setConfig(config: RegistryConfig, options: Options<Scope & { expectedLevel: string }> = {}): Promise<void> {
     const { compatibilityLevel: compatibility, ...others } = config;
     await this.#transport.send('PUT', scopedPath('/config', options), {
       ...options,
+      query: { expected_value: options.expectedLevel },
       body: { compatibility, ...others },
     });
   }
@@ -337,14 +350,21 @@ export class RegistryClient {
     return this.#transport.send('GET', path, call);
   }
 
-  async #delete(path: string, options: Options<{ permanent: boolean }>): Promise<unknown> {
+  async #delete(path: string, options: Options<{ permanent: boolean }>, expected: Call['query']): Promise<unknown> {
     try {
-      return await this.#transport.send('DELETE', path, { ...options, query: pick(options, 'permanent') });
+      return await this.#transport.send('DELETE', path, {
+        ...options,
+        query: { ...pick(options, 'permanent'), ...expected },
+      });
     } finally {
       this.#ids.clear();
       if (options.permanent) this.#schemas.clear();
     }
   }
+}
+
+function versionsQuery({ expectedVersions }: Options<ExpectedVersions>): Call['query'] {
+  return { expected_versions: expectedVersions && (expectedVersions.join() || 'none') };
 }
 
 /** Omits the defaults, which registries from before JSON Schema and Protobuf reject. */

@@ -24,7 +24,7 @@ export { refuseSlip } from './admin/security/new-names.ts';
 export { describeProxyTrust } from './admin/security/proxy-trust.ts';
 export { alterQuotas, quotaEntityOf, quotaEntityParts } from './admin/security/quota-admin.ts';
 export { alterTeams } from './admin/security/team-admin.ts';
-export { setPassword } from './admin/security/user-admin.ts';
+export { deleteUsers, describeUserVersions, setPassword } from './admin/security/user-admin.ts';
 export { createTopicIfMissing, describedConfigs, isSameConfigValue } from './admin/setup/internal-topics.ts';
 export { TopicStore } from './admin/store/topic-store.ts';
 export { CLIENT_ID_DEFAULT } from './core/base/client-id.ts';

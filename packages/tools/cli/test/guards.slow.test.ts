@@ -1,10 +1,14 @@
+import { mkdtempDisposableSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import path from 'node:path';
+import { PassThrough } from 'node:stream';
 import { createClient, defineQueue, string } from '@moldau/client';
 import { createAcls, partsOf } from '@moldau/client/parts';
 import { startGateway } from '@moldau/gateway';
 import { pinoLogger } from '@moldau/host';
 import { startCluster } from '@moldau/testing';
 import { afterAll, describe, expect, test } from 'vitest';
-import { runCommand } from './run-command.ts';
+import { Collector, runCommand } from './run-command.ts';
 
 const stack = new AsyncDisposableStack();
 afterAll(() => stack.disposeAsync());
@@ -26,6 +30,21 @@ const PATIENT = { timeout: 30_000 };
 
 function moldau(line: string, ...more: string[]) {
   return runCommand(['-b', cluster.bootstrap.join(), ...line.split(' '), ...more], {}, createClient);
+}
+
+/** Runs a command on a terminal, and answers its question with yes after `meanwhile` has run. */
+async function confirmedAfter(line: string, meanwhile: () => Promise<unknown>, ...more: string[]) {
+  const [stdin, err] = [new PassThrough(), new Collector()];
+  const argv = ['-b', cluster.bootstrap.join(), ...line.split(' '), ...more];
+  const ended = runCommand(argv, { stdin, err, terminal: true }, createClient);
+  await expect.poll(() => err.text, PATIENT).toContain('[y/N]');
+  await meanwhile();
+  stdin.end('y\n');
+  return await ended;
+}
+
+function conflict(text: string) {
+  return { code: 1, err: expect.stringMatching(`has changed since this was planned: .*${text}`) };
 }
 
 // biome-ignore lint/suspicious/noExplicitAny: the tests say which shape they expect
@@ -144,6 +163,58 @@ describe('a change names its state', () => {
     expect((await Promise.all([create('one'), create('two')])).map(({ status }) => status).sort()).toEqual([200, 409]);
     expect(await create('three')).toMatchObject(refusal(409, 'user bob exists already'));
     expect(await ask('PUT', '/users/gone', { password: 'x', expected_exists: true })).toMatchObject({ status: 409 });
+  });
+
+  test('a user that has got another password since it was shown is not deleted', async () => {
+    const renew = (password: string) => admin.setPassword({ name: 'eve', password });
+    const deletion = async () => `/users/eve?expected_version=${(await ask('GET', '/users/eve')).json.version}`;
+    await renew('one');
+    const outdated = await deletion();
+    expect(await confirmedAfter('user delete eve', () => renew('two'))).toMatchObject(conflict('another password'));
+    expect(await ask('DELETE', outdated)).toMatchObject(refusal(409, 'another password'));
+    expect(await ask('DELETE', await deletion())).toMatchObject({ status: 204 });
+  });
+
+  test.for(['discard', 'resend'])('dead-letter %s takes no letter that was not shown', async (verb) => {
+    const [topic, origin] = [`dlq.of-${verb}`, `of-${verb}`];
+    await cluster.createTopic(origin, { partitions: 1 });
+    await using producer = client.producer({ value });
+    const write = () => producer.send(topic, { value: 'x', headers: { '__dlq.errors.topic': origin } });
+    const create = () => cluster.createTopic(topic, { partitions: 1 }).then(write);
+    const line = `dead-letter ${verb} ${topic}`;
+    await create();
+    const replace = () => admin.deleteTopics([topic]).then(create);
+    expect(await confirmedAfter(line, replace)).toMatchObject(conflict('created again'));
+    expect(await confirmedAfter(line, write)).toMatchObject({
+      code: 0,
+      err: expect.stringMatching(/(sent|discarded) 1 letter/),
+    });
+    expect(await admin.listOffsets([{ topic, partition: 0, at: 'earliest' }])).toMatchObject([{ offset: 1n }]);
+  });
+
+  test('cluster apply replaces nothing that has changed since its plan', async () => {
+    using folder = mkdtempDisposableSync(path.join(tmpdir(), 'moldau-guards-'));
+    const file = path.join(folder.path, 'cluster.json');
+    // The loss of this ACL makes the command ask.
+    await admin.createAcls([{ principal: 'User:zed', operation: 'read', resourceType: 'topic', resourceName: 'a' }]);
+    const apply = (declared: object, meanwhile: () => Promise<unknown>) => {
+      writeFileSync(file, JSON.stringify({ ...declared, users: [{ name: 'zed', acls: [] }] }));
+      return confirmedAfter('cluster apply', meanwhile, file);
+    };
+    const name = 'applied';
+    const create = () => cluster.createTopic(name, { partitions: 1 });
+    await create();
+    const keep = () => admin.alterConfigs([{ type: 'topic', name, setting: 'retention.ms', value: '-1' }]);
+    expect(await apply({ topics: [{ name, config: { 'retention.ms': '1h' } }] }, keep)).toMatchObject(
+      conflict('"-1" now'),
+    );
+    const replace = () => admin.deleteTopics([name]).then(create);
+    expect(await apply({ topics: [{ name, partitions: 2 }] }, replace)).toMatchObject(conflict('created again'));
+    const limit = () => admin.alterQuotas([{ entity: { user: 'zed' }, values: { producer_byte_rate: 5 } }]);
+    const quotas = [{ user: 'zed', config: { producer_byte_rate: 1000 } }];
+    expect(await apply({ quotas }, limit)).toMatchObject(conflict('5 now'));
+    const declare = () => client.ensureQueue(defineQueue('declared', { value, partitions: 1, retries: 7 }));
+    expect(await apply({ queues: [{ name: 'declared', retries: 1 }] }, declare)).toMatchObject(conflict('7 now'));
   });
 
   test('a quota takes units, and is not replaced unseen', async () => {

@@ -3,10 +3,11 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { PassThrough } from 'node:stream';
 import { createClient } from '@moldau/client';
+import { RegistryClient } from '@moldau/registry-client';
 import { type Cluster, startCluster } from '@moldau/testing';
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
 import { run } from '../src/run.ts';
-import { Collector } from './run-command.ts';
+import { Collector, runCommand } from './run-command.ts';
 
 const directory = mkdtempSync(join(tmpdir(), 'moldau-schema-'));
 const env = { MOLDAU_REGISTRY_URL: '', XDG_CONFIG_HOME: directory };
@@ -217,4 +218,20 @@ test.for([
   const server = start(line, { variables });
   expect(await server.code).not.toBe(0);
   expect(server.stderr.text).toContain(problem);
+});
+
+test('schema: a stored subject that matches nothing is reported, and a deletion takes no version that was not shown', async () => {
+  const registry = new RegistryClient({ url: env.MOLDAU_REGISTRY_URL });
+  const subject = 'stars*';
+  await registry.setMode('IMPORT', { subject });
+  await registry.register(subject, { schema: order() }, { id: 9_001, version: 1 });
+  expect((await schema('list')).err).toContain('the subject "stars*" would match nothing');
+  expect((await fetch(`${env.MOLDAU_REGISTRY_URL}/subjects`)).headers.get('warning')).toContain('would match nothing');
+
+  const [stdin, err] = [new PassThrough(), new Collector()];
+  const ended = runCommand(['schema', 'delete', subject], { stdin, err, env, terminal: true }, createClient);
+  await err.has('[y/N]');
+  await registry.register(subject, { schema: '"int"' }, { id: 9_002, version: 2 });
+  stdin.end('y\n');
+  expect((await ended).err).toContain('it has the versions 1, 2 now');
 });

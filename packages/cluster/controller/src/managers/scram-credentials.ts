@@ -6,6 +6,8 @@ import {
   SCRAM_ITERATIONS_MIN,
   scramKeys,
   userConflict,
+  userVersion,
+  userVersionConflict,
 } from '@moldau/base';
 import { allowsDeclaredUsers, type ClusterImage, type ScramCredential, scramKey } from '@moldau/metadata';
 import type {
@@ -32,7 +34,7 @@ const CREDENTIALS_MAX = 10_000;
 /** Applies or rejects all changes of one user together. */
 export function alterScramCredentials(
   image: ClusterImage,
-  { deletions, upsertions, needsPlaceholders, expectedExists }: AlterScramCredentialsRequest,
+  { deletions, upsertions, needsPlaceholders, expectedExists, expectedVersions }: AlterScramCredentialsRequest,
   crypto: Crypto,
 ): Decision<AlterScramCredentialsResponse> {
   const items = [...deletions, ...upsertions];
@@ -51,7 +53,15 @@ export function alterScramCredentials(
     const isRejected = (outcomes.get(of.user) ?? OK) !== OK;
     if (!isRejected) outcomes.set(of.user, problem === undefined ? OK : rejection(problem.code, problem.message));
   };
-  for (const deletion of deletions) judge(deletion, () => checkDeletion(image, deletion));
+  for (const deletion of deletions) {
+    judge(deletion, () => {
+      const { user } = deletion;
+      const expected = expectedVersions.find((each) => each.user === user)?.version;
+      const conflict = userVersionConflict(user, { expected, present: userVersion(credentialsOf(image, user)) });
+      if (conflict !== undefined) throw new RequestError('CONFLICT', conflict);
+      checkDeletion(image, deletion);
+    });
+  }
   let count = image.credentials.size;
   for (const upsertion of upsertions) {
     judge(upsertion, () => {

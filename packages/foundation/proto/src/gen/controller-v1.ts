@@ -4088,20 +4088,24 @@ export interface AlterScramCredentialsRequest {
   readonly needsPlaceholders: boolean | undefined;
   /** Whether the users of the upsertions exist. One of whom that is not true is rejected with CONFLICT. Absent: either. */
   readonly expectedExists: boolean | undefined;
+  /** The deletions of a user that has another version are rejected with CONFLICT. */
+  readonly expectedVersions: readonly UserVersion[];
 }
 export const AlterScramCredentialsRequest: MessageCodec<AlterScramCredentialsRequest> = messageCodec<AlterScramCredentialsRequest>({
-  empty: () => ({ deletions: [], upsertions: [], needsPlaceholders: undefined, expectedExists: undefined }),
+  empty: () => ({ deletions: [], upsertions: [], needsPlaceholders: undefined, expectedExists: undefined, expectedVersions: [] }),
   write(w, m) {
     for (const item of m.deletions) writeNested(w, 10, RemoveScramCredentialRecord, item);
     for (const item of m.upsertions) writeNested(w, 18, ScramUpsertion, item);
     if (m.needsPlaceholders !== undefined) w.uint32(24).bool(m.needsPlaceholders);
     if (m.expectedExists !== undefined) w.uint32(32).bool(m.expectedExists);
+    for (const item of m.expectedVersions) writeNested(w, 42, UserVersion, item);
   },
   read(r, end) {
     const deletions: RemoveScramCredentialRecord[] = [];
     const upsertions: ScramUpsertion[] = [];
     let needsPlaceholders: boolean | undefined = undefined;
     let expectedExists: boolean | undefined = undefined;
+    const expectedVersions: UserVersion[] = [];
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -4117,11 +4121,45 @@ export const AlterScramCredentialsRequest: MessageCodec<AlterScramCredentialsReq
         case 32:
           expectedExists = r.bool();
           break;
+        case 42:
+          expectedVersions.push(readNested(r, UserVersion));
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { deletions, upsertions, needsPlaceholders, expectedExists };
+    return { deletions, upsertions, needsPlaceholders, expectedExists, expectedVersions };
+  },
+});
+
+export interface UserVersion {
+  readonly user: string;
+  /** From `userVersion` of the package base. */
+  readonly version: string;
+}
+export const UserVersion: MessageCodec<UserVersion> = messageCodec<UserVersion>({
+  empty: () => ({ user: '', version: '' }),
+  write(w, m) {
+    if (m.user !== '') w.uint32(10).string(m.user);
+    if (m.version !== '') w.uint32(18).string(m.version);
+  },
+  read(r, end) {
+    let user: string = '';
+    let version: string = '';
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          user = r.string();
+          break;
+        case 18:
+          version = r.string();
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { user, version };
   },
 });
 

@@ -54,7 +54,7 @@ export function UsersPage() {
                 title: 'Rights',
                 cell: ({ user_name }) => <a href={`#/acls${queryOf({ principal: `User:${user_name}` })}`}>ACLs</a>,
               },
-              mayChange && { title: 'Actions', kind: 'actions', cell: (user) => <Actions name={user.user_name} /> },
+              mayChange && { title: 'Actions', kind: 'actions', cell: (user) => <Actions user={user} /> },
             ]}
           />
         )}
@@ -65,11 +65,11 @@ export function UsersPage() {
 }
 
 /** Returns the API path of a user. The name is in the query, because a path cannot have the names `.` and `..`. */
-function userPath(name: string): string {
-  return `${CLUSTER}/users/-${queryOf({ name })}`;
+function userPath(name: string, expected_version?: string): string {
+  return `${CLUSTER}/users/-${queryOf({ name, expected_version })}`;
 }
 
-function Actions({ name }: { readonly name: string }) {
+function Actions({ user: { user_name: name, version } }: { readonly user: UserData }) {
   const isSelf = useSession().user === name;
   return (
     <>
@@ -86,7 +86,7 @@ function Actions({ name }: { readonly name: string }) {
         text="Delete"
         label={`Delete ${name}`}
         question={`Delete the user ${name}?`}
-        onConfirm={() => send('DELETE', userPath(name)).then(() => `Deleted the user ${name}.`)}
+        onConfirm={() => send('DELETE', userPath(name, version)).then(() => `Deleted the user ${name}.`)}
       >
         Its connections end, and its tokens, Allow ACLs and team memberships are deleted. Deny ACLs and quotas stay.
         {isSelf && <strong> You are signed in as this user.</strong>}

@@ -33,6 +33,7 @@ function toController({ deletions, upsertions }: Request): AlterScramCredentials
   return {
     needsPlaceholders: undefined,
     expectedExists: undefined,
+    expectedVersions: [],
     deletions: deletions.map(({ name, mechanism }) => ({ user: name, mechanism: scramMechanism(mechanism) })),
     upsertions: upsertions.map(({ name, mechanism, iterations, salt, saltedPassword }) => {
       return ScramUpsertion.create({

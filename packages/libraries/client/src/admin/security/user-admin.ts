@@ -5,6 +5,8 @@ import {
   SCRAM_ITERATIONS_MIN,
   userConflict,
   userSlip,
+  userVersion,
+  userVersionConflict,
   utf8Encode,
 } from '@moldau/base';
 import {
@@ -55,10 +57,19 @@ export async function describeUsers(
   names: readonly string[],
   options: AdminOptions,
 ): Promise<readonly UserDescription[]> {
+  return (await describeUserVersions(source, names, options)).map(({ version: _, ...user }) => user);
+}
+
+/** Like {@link describeUsers}, with the versions that {@link deleteUsers} compares. */
+export async function describeUserVersions(
+  source: ClientParts,
+  names: readonly string[],
+  options: AdminOptions,
+): Promise<readonly (UserDescription & { readonly version: string })[]> {
   const users = await describeCredentials(source, names, options);
   throwRejectedUsers(users);
   return users
-    .map(({ user, credentials }) => userOf(user, credentials))
+    .map(({ user, credentials }) => ({ ...userOf(user, credentials), version: userVersion(credentials) }))
     .sort((left, right) => (left.name < right.name ? -1 : 1));
 }
 
@@ -83,16 +94,29 @@ export async function setPassword(
   return userOf(user.name, change.upsertions);
 }
 
-export async function deleteUsers(source: ClientParts, names: readonly string[], options: AdminOptions): Promise<void> {
+/** @param expected users that are deleted only if they still have this version. Otherwise the call fails with CONFLICT */
+export async function deleteUsers(
+  source: ClientParts,
+  names: readonly string[],
+  options: AdminOptions,
+  expected: readonly { readonly name: string; readonly version: string }[] = [],
+): Promise<void> {
   checkList('names', names);
   // For the brokers, an empty list means all users.
   if (names.length === 0) return;
   const users = await describeCredentials(source, names, options);
+  const expectedVersions = expected.map(({ name, version }) => ({ user: name, version }));
+  // A controller of 0.3.0 does not compare them.
+  for (const { user, version } of expectedVersions) {
+    const present = userVersion(users.find((each) => each.user === user)?.credentials ?? []);
+    const conflict = userVersionConflict(user, { expected: version, present });
+    if (conflict !== undefined) throw new MoldauError('CONFLICT', conflict);
+  }
   const deletions = users.flatMap(({ user, credentials }) => credentials.map(({ mechanism }) => ({ user, mechanism })));
   const { outcomes } = await changeCluster(
     source,
     ApiService.alterScramCredentials,
-    { deletions, upsertions: [], needsPlaceholders: undefined, expectedExists: undefined },
+    { deletions, upsertions: [], needsPlaceholders: undefined, expectedExists: undefined, expectedVersions },
     options,
   );
   throwRejectedUsers([...outcomes, ...users.filter(({ credentials }) => credentials.length === 0)]);
@@ -176,6 +200,7 @@ async function passwordChange(
   return {
     needsPlaceholders: undefined,
     expectedExists,
+    expectedVersions: [],
     upsertions: await Promise.all(upsertions),
     deletions: old.filter((hash) => !hashes.includes(hash)).map((mechanism) => ({ user, mechanism })),
   };

@@ -1,11 +1,12 @@
 /** Users with passwords, and quotas. */
 import { parseQuota, present, quotaSlip, userSlip } from '@moldau/base';
 import { MoldauError, type QuotaEntity, type UserDescription } from '@moldau/client';
+import { partsOf as clientParts, deleteUsers, describeUserVersions } from '@moldau/client/parts';
 import type { Route } from '../../app/route.ts';
 import { adminRoute } from '../admin-route.ts';
 import { fromConstant } from '../constant-case.ts';
 import type { Links } from '../links.ts';
-import { AlterQuotasRequest, QuotaData, SetPasswordRequest, UserData } from '../shapes/access.ts';
+import { AlterQuotasRequest, DeleteUserQuery, QuotaData, SetPasswordRequest, UserData } from '../shapes/access.ts';
 import { listOf } from '../shapes/resource.ts';
 
 const USER = '/users/{user_name}';
@@ -25,16 +26,19 @@ export function userRoutes(): Route[] {
         summary: 'List the users that have a password',
         response: listOf(UserData),
       },
-      async ({ admin, call, links }) =>
+      async ({ client, call, links }) =>
         links.list(
           'User',
-          (await admin.describeUsers([], call)).map((user) => userData(links, user)),
+          (await describeUserVersions(clientParts(client), [], call)).map((user) => userData(links, user)),
         ),
     ),
     adminRoute(
       { method: 'get', path: USER, id: 'getUser', summary: 'Describe a user', response: UserData },
-      async ({ admin, call, links, path }) =>
-        userData(links, present((await admin.describeUsers([path.user_name], call))[0], 'the described user')),
+      async ({ client, call, links, path }) =>
+        userData(
+          links,
+          present((await describeUserVersions(clientParts(client), [path.user_name], call))[0], 'the described user'),
+        ),
     ),
     adminRoute(
       {
@@ -57,8 +61,10 @@ export function userRoutes(): Route[] {
         path: USER,
         id: 'deleteUser',
         summary: 'Delete a user, with its Allow ACLs and team memberships',
+        query: DeleteUserQuery,
       },
-      ({ admin, call, path }) => admin.deleteUsers([path.user_name], call),
+      ({ client, call, path: { user_name: name }, query }) =>
+        deleteUsers(clientParts(client), [name], call, [{ name, version: query.expected_version ?? '' }]),
     ),
     adminRoute(
       { method: 'get', path: '/quotas', id: 'listQuotas', summary: 'List the quotas', response: listOf(QuotaData) },
@@ -91,11 +97,15 @@ export function userRoutes(): Route[] {
   ];
 }
 
-function userData(links: Links, { name, credentials }: UserDescription): UserData {
+function userData(
+  links: Links,
+  { name, credentials, version }: UserDescription & { readonly version?: string },
+): UserData {
   return {
     ...links.resource('User', 'users', name),
     user_name: name,
     problem: userSlip(name),
+    version,
     credentials: credentials.map(({ mechanism, iterations }) => ({
       mechanism: mechanism === 'scram-sha-256' ? 'SCRAM-SHA-256' : 'SCRAM-SHA-512',
       iterations,

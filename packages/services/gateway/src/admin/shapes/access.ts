@@ -80,10 +80,15 @@ export const UserData = z
     ...resource,
     user_name: z.string(),
     problem,
+    version: z.string().optional().openapi({ description: 'Of a GET. It changes with the password.' }),
     credentials: z.array(z.object({ mechanism: Mechanism, iterations: z.int() })),
   })
   .openapi('UserData');
 export type UserData = z.infer<typeof UserData>;
+
+export const DeleteUserQuery = z.object({
+  expected_version: z.string().optional().openapi({ description: 'Answers 409 if the user has another by now.' }),
+});
 
 /** `PUT ~/users/{user_name}` creates the user, or replaces the password. */
 export const SetPasswordRequest = z

@@ -47,7 +47,7 @@ export async function applyFile(context: Context, file: string, options: ApplyOp
   noteIdleConfigs(context, declared, present);
   const factors = factorChanges(declared, present);
   const { before, after } = splitAtMoves(planChanges(declared, present), declared, present);
-  const steps = [...(await clusterSteps(context, admin, before)), ...(await queueSteps(context, declared, before))];
+  const steps = [...(await clusterSteps(context, present, before)), ...(await queueSteps(context, declared, before))];
   const placesReplicas =
     factors.length > 0 ||
     steps.some(({ change }) => ['create-topic', 'add-partitions', 'create-queue'].includes(change));
@@ -77,7 +77,7 @@ export async function applyFile(context: Context, file: string, options: ApplyOp
   if (!isDryRun && (options.wait === true || after.length > 0)) await untilMoved(context, admin, declared);
   else if (!isDryRun && factors.length > 0)
     context.note('see the progress of the moves with npx moldau reassign status');
-  await perform(await clusterSteps(context, admin, after));
+  await perform(await clusterSteps(context, present, after));
   const exitCode = await listing.end();
   return (await reportUnknownOwners(context, declared, present)) ? EXIT.incomplete : exitCode;
 }

@@ -1,4 +1,5 @@
-import { counted } from '@moldau/base';
+import { counted, present, topicConflict } from '@moldau/base';
+import { MoldauError } from '@moldau/client';
 import {
   clearSettled,
   FilterFailure,
@@ -26,7 +27,11 @@ const SHOWN_LENGTH_MAX = 100;
 const LETTER_TOPIC_PREFIX = 'dlq.';
 
 /** Returns the letters that a command is about, up to the end of the topic now. @throws CliError, MoldauError */
-export async function findLetters(context: Context, topic: string, options: LetterOptions): Promise<Letters> {
+export async function findLetters(
+  context: Context,
+  topic: string,
+  options: LetterOptions,
+): Promise<{ readonly found: Letters; readonly topicId: string }> {
   const { group, search, filter, all, withoutHeaders = topic.startsWith(LETTER_TOPIC_PREFIX) } = options;
   // A record without headers has no group.
   const chosen: LetterFilter = {
@@ -35,19 +40,37 @@ export async function findLetters(context: Context, topic: string, options: Lett
     filter,
     withoutHeaders: (withoutHeaders && group === undefined) || undefined,
   };
-  const places = await placesToRead(context, [topic], parseStartOffset(options.offset, Date.now()), options).catch(
-    async (error: unknown) => {
-      if (explain(error)?.code === 'UNKNOWN_TOPIC_OR_PARTITION') await rejectQueueName(context, topic);
-      throw error;
-    },
-  );
+  const start = parseStartOffset(options.offset, Date.now());
+  // The id comes first, so that it cannot belong to a newer topic than the offsets do.
+  const topicId = await topicIdOf(context, topic).catch(async (error: unknown) => {
+    if (explain(error)?.code === 'UNKNOWN_TOPIC_OR_PARTITION') await rejectQueueName(context, topic);
+    throw error;
+  });
+  const places = await placesToRead(context, [topic], start, options);
   const client = await context.client();
   const resent = await readRanges(client, topic, places, context.call);
   try {
-    return new Letters(client, { places, resent, filter: chosen, all, signal: context.call.signal });
+    return {
+      found: new Letters(client, { places, resent, filter: chosen, all, signal: context.call.signal }),
+      topicId,
+    };
   } catch (error) {
     throw error instanceof FilterFailure ? usageError(error.message) : error;
   }
+}
+
+/** In a topic that was created again, the offsets that were shown have other letters. @throws MoldauError CONFLICT */
+export async function checkSameTopic(
+  context: Context,
+  { topic, topicId }: Readonly<Record<'topic' | 'topicId', string>>,
+): Promise<void> {
+  const conflict = topicConflict(topic, { expected: topicId, present: await topicIdOf(context, topic) });
+  if (conflict !== undefined) throw new MoldauError('CONFLICT', conflict);
+}
+
+async function topicIdOf(context: Context, topic: string): Promise<string> {
+  const [described] = await (await context.admin()).describeTopics([topic], context.call);
+  return present(described, 'the described topic').topicId;
 }
 
 /** Deletes the letters that were sent back or discarded, and tells the user of those that must stay. */

@@ -33,7 +33,7 @@ const ROW: readonly Column<Row>[] = [
 
 export async function listLetters(context: Context, topic: string, options: LetterOptions): Promise<number> {
   context.io.endWithReader?.();
-  return (await printLetters(context, topic, await findLetters(context, topic, options))).code;
+  return (await printLetters(context, topic, (await findLetters(context, topic, options)).found)).code;
 }
 
 /** Prints the letters as they are read. Returns their number and the exit code. */

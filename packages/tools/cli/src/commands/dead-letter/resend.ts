@@ -21,6 +21,7 @@ import type { Context } from '../../context.ts';
 import type { Column } from '../../output/table.ts';
 import { timeText } from '../../output/time-text.ts';
 import {
+  checkSameTopic,
   clearLetters,
   findLetters,
   type LetterOptions,
@@ -69,7 +70,7 @@ const RECORD_PLACE = /(?<=\bthe (?:record|key|value)) at offset \d+(?: of [\w.-]
 export async function resendLetters(context: Context, topic: string, options: ResendOptions): Promise<number> {
   if (options.to === topic) throw usageError('--to names the dead-letter topic itself');
   // Only --to tells where a letter without headers goes.
-  const found = await findLetters(
+  const { found, topicId } = await findLetters(
     context,
     topic,
     options.to === undefined ? { ...options, withoutHeaders: false } : options,
@@ -105,6 +106,7 @@ export async function resendLetters(context: Context, topic: string, options: Re
     keyed.length === 0 ? '' : `. With key.index, ${keyed.join(', ')} may get letters twice if this is interrupted`;
   const what = `this sends ${counted(total, 'letter')} to ${[...targets.keys()].join(', ')}${reach}${drops}${risk}. This cannot be undone; the letters are then deleted from ${topic}`;
   if (!(await context.mayChange(what))) return code;
+  await checkSameTopic(context, { topic, topicId });
   const partitionCounts = new Map(described.map(({ name, partitions }) => [name, partitions.length]));
   await using sender = await openSender(client, topic, context.call.signal, keyed);
   if (!sender.isTransactional) context.note('no transaction can be used, so a failure may double the last letters');

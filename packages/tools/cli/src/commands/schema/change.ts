@@ -44,17 +44,19 @@ export function remove(
   return withRegistry(context, flags, async (registry) => {
     const name = version === undefined ? undefined : versionOf(version);
     // The number is fixed before the question, because `latest` may change meanwhile.
-    const one = name && (await registry.version(subject, name, { ...context.call, deleted: permanent })).version;
+    const shown = name && (await registry.version(subject, name, { ...context.call, deleted: permanent }));
+    const { version: one, id: expectedId } = shown || {};
     const versions = one ? [one] : await registry.versions(subject, { ...context.call, deleted: permanent });
+    const live = (await unlessMissing(registry.versions(subject, context.call))) ?? [];
     const what = `${one ? `version ${one}` : counted(versions.length, 'version')} of ${subject}`;
     const question = permanent
       ? `this removes ${what} permanently, and records with these schemas may become unreadable. This cannot be undone`
       : `this soft-deletes ${what}. The schemas stay until a permanent deletion; to undo this, register them again`;
     if (await context.mayChange(question)) {
-      const live = (await unlessMissing(registry.versions(subject, context.call))) ?? [];
       const send = (isPermanent: boolean): Promise<unknown> => {
         const options = { ...context.call, permanent: isPermanent };
-        return one ? registry.deleteVersion(subject, one, options) : registry.deleteSubject(subject, options);
+        if (one) return registry.deleteVersion(subject, one, { ...options, expectedId });
+        return registry.deleteSubject(subject, { ...options, expectedVersions: isPermanent ? [] : live });
       };
       if (!permanent || versions.some((each) => live.includes(each))) await send(false);
       if (permanent) await send(true);

@@ -31,7 +31,7 @@ export function addUser(program: CliCommand): void {
   user
     .command('delete <names...>')
     .description('delete the passwords of users')
-    .runs(PREVIEWS, async (context, names: string[]) => (await load()).deleteUsers(context, names));
+    .runs(PREVIEWS, async (context, names: string[]) => (await load()).removeUsers(context, names));
   addTeam(user);
 }
 

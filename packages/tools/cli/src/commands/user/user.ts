@@ -1,5 +1,6 @@
 import { userSlip, utf8Text } from '@moldau/base';
 import type { NewPassword, ScramMechanismName, UserDescription } from '@moldau/client';
+import { deleteUsers, describeUserVersions, partsOf } from '@moldau/client/parts';
 import { CliError, EXIT, usageError } from '../../cli-error.ts';
 import { readSecret, SECRET_BYTES_MAX } from '../../connection/secret.ts';
 import type { Context } from '../../context.ts';
@@ -50,9 +51,9 @@ export async function changePassword(context: Context, name: string, options: Pa
 }
 
 /** Deletes nobody if one of the users does not exist. @throws MoldauError RESOURCE_NOT_FOUND */
-export async function deleteUsers(context: Context, names: readonly string[]): Promise<number> {
-  const admin = await context.admin();
-  const items = await admin.describeUsers(names, context.call);
+export async function removeUsers(context: Context, names: readonly string[]): Promise<number> {
+  const parts = partsOf(await context.client());
+  const shown = await describeUserVersions(parts, names, context.call);
   const what = `this deletes ${names.join(', ')}, with their connections, delegation tokens, Allow ACLs and team memberships`;
   const listed = { ...USERS, kind: 'DeletedUserList' };
   if (context.options.dryRun === true) {
@@ -60,8 +61,8 @@ export async function deleteUsers(context: Context, names: readonly string[]): P
     return await context.show({ ...listed, items: [] });
   }
   await context.confirm(`${what}. This cannot be undone`);
-  await admin.deleteUsers(names, context.call);
-  return await context.show({ ...listed, items });
+  await deleteUsers(parts, names, context.call, shown);
+  return await context.show({ ...listed, items: shown.map(({ name, credentials }) => ({ name, credentials })) });
 }
 
 async function setPassword(

@@ -129,9 +129,10 @@ function quotaChanges(quotas: readonly QuotaAlteration[], present: CurrentState)
       ...Object.entries(values).filter(([name, value]) => own.get(name) !== value),
       ...[...own.keys()].filter((name) => !(name in values)).map((name) => [name, null]),
     ];
+    const expectedValues = Object.fromEntries(different.map(([name]) => [name, own.get(String(name)) ?? null]));
     return different.length === 0
       ? []
-      : [{ kind: 'set-quota', quota: { entity, values: Object.fromEntries(different) } }];
+      : [{ kind: 'set-quota', quota: { entity, values: Object.fromEntries(different), expectedValues } }];
   });
 }
 

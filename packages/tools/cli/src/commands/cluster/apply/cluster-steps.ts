@@ -7,7 +7,14 @@ import {
   type NewTopicSpec,
   PartialFailureError,
 } from '@moldau/client';
-import { declareLists, partsOf, refuseSlip, setPassword } from '@moldau/client/parts';
+import {
+  declareLists,
+  deleteUsers,
+  describeUserVersions,
+  partsOf,
+  refuseSlip,
+  setPassword,
+} from '@moldau/client/parts';
 import { aclText, declaredListText, membershipText } from '@moldau/metadata';
 import { CliError, EXIT } from '../../../cli-error.ts';
 import { readSecret } from '../../../connection/secret.ts';
@@ -15,7 +22,7 @@ import type { Context } from '../../../context.ts';
 import type { Config, DeclaredTopic } from '../../../input/declaration.ts';
 import { entityText } from '../../../input/quotas.ts';
 import { ignoredConfigs } from '../../topic/ignored-configs.ts';
-import { type Change, CLUSTER, targetText } from './cluster-plan.ts';
+import { type Change, CLUSTER, type CurrentState, entriesOf, targetText } from './cluster-plan.ts';
 import { about, type Step } from './step.ts';
 
 export interface ClusterStep extends Step {
@@ -23,13 +30,25 @@ export interface ClusterStep extends Step {
   check?(): Promise<unknown>;
 }
 
-/** Reads the passwords at once, so that a missing one is found before the first change. @throws CliError */
-export async function clusterSteps(context: Context, admin: Admin, changes: readonly Change[]): Promise<ClusterStep[]> {
+/**
+ * Returns steps that fail with CONFLICT if what they replace is no longer as in `present`. It reads the passwords at once, so
+ * that a missing one is found before the first change.
+ *
+ * @throws CliError
+ */
+export async function clusterSteps(
+  context: Context,
+  present: CurrentState,
+  changes: readonly Change[],
+): Promise<ClusterStep[]> {
   const [first] = changes;
   const defaults = first?.kind === 'set-config' && first.target.type === 'cluster' ? first.config : {};
   const steps: ClusterStep[] = [];
   for (const change of changes)
-    steps.push({ change: change.kind, ...(await requestOf(context, admin, change, change === first ? {} : defaults)) });
+    steps.push({
+      change: change.kind,
+      ...(await requestOf(context, present, change, change === first ? {} : defaults)),
+    });
   return steps;
 }
 
@@ -53,20 +72,24 @@ export async function checkSteps(context: Context, steps: readonly ClusterStep[]
 /** @param defaults settings of the cluster that will have changed before this request, but not before its check */
 async function requestOf(
   context: Context,
-  admin: Admin,
+  present: CurrentState,
   change: Change,
   defaults: Config,
 ): Promise<Omit<ClusterStep, 'change'>> {
   const { call, io } = context;
+  const admin = await context.admin();
   const trial = { ...call, validateOnly: true };
+  const idOf = (topic: string): string | undefined => present.topics.find(({ name }) => name === topic)?.topicId;
   switch (change.kind) {
     case 'set-config': {
       const { target, config } = change;
       const alterations = alterationsOf(target, config);
+      const expectedTopicId = target.type === 'topic' ? idOf(target.name) : undefined;
+      const planned = alterations.map((each) => ({ ...each, expectedTopicId, expectedValue: ownValue(each, present) }));
       return {
         subject: `${targetText(target)}: ${valuesText(config)}`,
         check: () => admin.alterConfigs([...alterationsOf(CLUSTER, defaults), ...alterations], trial),
-        run: () => admin.alterConfigs(alterations, call),
+        run: () => admin.alterConfigs(planned, call),
       };
     }
     case 'create-topic':
@@ -83,7 +106,7 @@ async function requestOf(
         ...(Object.keys(minimumsOf(defaults)).length === 0 && {
           check: () => admin.createPartitions([{ name, partitions }], trial),
         }),
-        run: () => admin.createPartitions([{ name, partitions }], call),
+        run: () => admin.createPartitions([{ name, partitions, expectedTopicId: idOf(name) }], call),
       };
     }
     case 'set-quota':
@@ -103,8 +126,11 @@ async function requestOf(
       };
       return { subject: name, check, run: () => setPassword(parts, { name, password }, call, declaredBy) };
     }
-    case 'delete-user':
-      return { subject: change.name, run: () => admin.deleteUsers([change.name], call) };
+    case 'delete-user': {
+      const parts = partsOf(await context.client());
+      const shown = await describeUserVersions(parts, [change.name], call);
+      return { subject: change.name, run: () => deleteUsers(parts, [change.name], call, shown) };
+    }
     case 'revoke': {
       const parts = partsOf(await context.client());
       return {
@@ -150,6 +176,13 @@ function minimumsOf(config: Config): Config {
 
 function alterationsOf(target: ConfigTarget, config: Config): ConfigAlteration[] {
   return Object.entries(config).map(([setting, value]) => ({ ...target, setting, value }));
+}
+
+/** Returns the value that the target itself sets: null for none, and undefined for a secret, which is not told. */
+function ownValue({ setting, ...target }: ConfigAlteration, present: CurrentState): string | null | undefined {
+  const entry = entriesOf(target, present).find(({ name }) => name === setting);
+  if (entry?.type === 'password') return undefined;
+  return entry?.source === target.type ? entry.value : null;
 }
 
 function valuesText(values: object): string {

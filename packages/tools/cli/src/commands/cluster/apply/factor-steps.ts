@@ -1,5 +1,6 @@
 import { alterMoves, moveRequestOf, planFactor, setMoveRate, targetOf } from '@moldau/admin-plans';
-import type { Admin } from '@moldau/client';
+import { conflictText, topicConflict } from '@moldau/base';
+import { type Admin, MoldauError, type TopicDescription } from '@moldau/client';
 import { CliError, EXIT } from '../../../cli-error.ts';
 import type { Context } from '../../../context.ts';
 import type { Declaration } from '../../../input/declaration.ts';
@@ -23,6 +24,7 @@ export async function factorSteps(
     const move = async (): Promise<void> => {
       // An earlier step may have added partitions, and leaders may have changed.
       const current = await admin.describeTopics([topic.name], call);
+      for (const each of current) checkAsPlanned({ planned: topic, present: each }, factor);
       const moves = current.flatMap((each) => planFactor(brokers, each, { factor, start }));
       if (rate !== undefined && moves.some(({ adding }) => adding.length > 0)) await setMoveRate(admin, rate, call);
       await alterMoves(admin, moves.map(moveRequestOf), call, (_, error) => {
@@ -35,6 +37,18 @@ export async function factorSteps(
       run: () => about(`topic ${topic.name}`, move),
     };
   });
+}
+
+/** The plan shows how many replicas go or come, and not on which brokers they are. @throws MoldauError CONFLICT */
+function checkAsPlanned({ planned, present }: Record<'planned' | 'present', TopicDescription>, factor: number): void {
+  const replaced = topicConflict(planned.name, { expected: planned.topicId, present: present.topicId });
+  if (replaced !== undefined) throw new MoldauError('CONFLICT', replaced);
+  for (const [at, each] of planned.partitions.entries()) {
+    const [shown, now] = [targetOf(each).length, targetOf(present.partitions[at] ?? each).length];
+    if (now === shown || now === factor) continue;
+    const difference = `its replication factor is ${now} now, not ${shown}`;
+    throw new MoldauError('CONFLICT', conflictText(`partition ${each.partition}`, difference));
+  }
 }
 
 /** Also waits for the moves of an earlier run. @throws CliError unless each topic then has its declared factor */

@@ -1,4 +1,5 @@
-import type { QueueDeclaration } from '@moldau/client';
+import { conflictText } from '@moldau/base';
+import { MoldauError, type QueueDeclaration } from '@moldau/client';
 import { usageError } from '../../../cli-error.ts';
 import type { Context } from '../../../context.ts';
 import type { Declaration } from '../../../input/declaration.ts';
@@ -48,6 +49,14 @@ export async function queueSteps(
     const ofChange = changed.some(([, value]) => value === undefined) ? 'remove-rules' : 'change-queue';
     const isConfigured = earlier.some((each) => each.kind === 'set-config' && ['', topic].includes(each.target.name));
     const toSetUp = hasTopic ? queue : { ...queue, topic: { ...queue.topic, partitions: 1 } };
+    const setUp = async (): Promise<void> => {
+      const now = (await admin.queueDeclarations([topic], call)).find((each) => each.name === name);
+      for (const [rule, value] of now === undefined ? [] : rulesOf(now)) {
+        if (value === old?.get(rule) || value === wanted.get(rule)) continue;
+        throw new MoldauError('CONFLICT', conflictText(`its rule ${rule}`, `it is ${value ?? 'unset'} now`));
+      }
+      await client.ensureQueue(toSetUp, { ...call, force: true });
+    };
     return [
       {
         change: own.length === 0 ? 'create-queue' : ofChange,
@@ -56,7 +65,7 @@ export async function queueSteps(
           !isConfigured && {
             check: () => admin.declareQueue(declaration, { ...call, mode: 'replace', validateOnly: true }),
           }),
-        run: () => about(`queue ${name}`, () => client.ensureQueue(toSetUp, { ...call, force: true })),
+        run: () => about(`queue ${name}`, setUp),
       },
     ];
   });

@@ -34,7 +34,8 @@ async function levelSteps({ context, registry }: Planning, { subject, compatibil
   const call = { ...context.call, subject };
   const own = await unlessMissing(registry.config({ ...call, defaultToGlobal: false }));
   if (own?.compatibilityLevel === compatibility) return [];
-  const run = () => registry.setConfig({ compatibilityLevel: compatibility }, call);
+  const expectedLevel = own?.compatibilityLevel ?? 'none';
+  const run = () => registry.setConfig({ compatibilityLevel: compatibility }, { ...call, expectedLevel });
   return [{ change: 'set-compatibility', subject: `${subject}: ${compatibility}`, run }];
 }
 
@@ -43,7 +44,8 @@ async function versionSteps(planning: Planning, entry: SchemaEntry): Promise<Ste
   const { call } = context;
   const { subject } = entry;
   const schema = await resolved(planning, entry);
-  const latest = (await unlessMissing(registry.versions(subject, call)))?.at(-1);
+  const expectedVersions = (await unlessMissing(registry.versions(subject, call))) ?? [];
+  const latest = expectedVersions.at(-1);
   const found =
     schema && latest !== undefined ? await unlessMissing(registry.lookup(subject, schema, call)) : undefined;
   if (found !== undefined) {
@@ -63,7 +65,7 @@ async function versionSteps(planning: Planning, entry: SchemaEntry): Promise<Ste
     context.note(`schema ${subject}: the registry can check it only after its references or its level have changed`);
   const run = async (): Promise<void> => {
     const complete = schema ?? present(await resolved(planning, entry), 'the registered references');
-    await registry.register(subject, complete, call);
+    await registry.register(subject, complete, { ...call, expectedVersions });
     versions.set(subject, (await registry.lookup(subject, complete, call)).version);
   };
   return [
