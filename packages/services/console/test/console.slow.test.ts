@@ -148,7 +148,7 @@ describe('changes', () => {
     });
     // A route that has no preview must not take the word for one.
     expect(
-      (await viewer.ask('PATCH', `${CLUSTER}/topics/kept`, { partitions_count: 9, validate_only: true })).status,
+      (await viewer.ask('POST', `${CLUSTER}/topics/kept/fork`, { topic_name: 'copy', validate_only: true })).status,
     ).toBe(400);
     expect(
       (await viewer.ask('DELETE', `${CLUSTER}/topics/kept`, { validate_only: true }, { 'content-length': '22' }))
