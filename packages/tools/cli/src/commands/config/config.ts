@@ -1,4 +1,4 @@
-import { planConfigLosses } from '@moldau/admin-plans';
+import { configLosses, planConfigLosses } from '@moldau/admin-plans';
 import { withoutUnit } from '@moldau/base';
 import type { ConfigTarget } from '@moldau/client';
 import { brokersText, shardsOfUnit } from '@moldau/metadata';
@@ -55,17 +55,17 @@ export async function changeConfig(
 ): Promise<number> {
   const validateOnly = context.options.dryRun ?? false;
   const unset = changes.filter(([, value]) => value === undefined).map(([setting]) => setting);
-  const admin = await context.admin();
-  const losses = await planConfigLosses(admin, target, changes, context.call);
   // A cluster setting applies to every topic and broker that does not override it.
   const isAsked = target.type === 'cluster' && unset.length > 0 && !validateOnly;
   if (isAsked) {
     const what = `this resets ${unset.join(', ')} of the whole cluster to the default. The old values are not kept`;
-    await context.confirm([what, ...losses].join('; '));
+    await context.confirm([what, ...configLosses([], changes)].join('; '));
   }
+  const admin = await context.admin();
+  const losses = isAsked ? [] : await planConfigLosses(admin, target, changes, context.call);
   const alterations = changes.map(([setting, value]) => ({ ...target, setting, value }));
   await admin.alterConfigs(alterations, { ...context.call, validateOnly, force });
-  for (const loss of isAsked ? [] : losses) context.note(loss);
+  for (const loss of losses) context.note(loss);
   if (target.type === 'topic') {
     const [described] = await admin.describeConfigs([target], context.call);
     noteIdleConfigs(context, [...(described?.entries ?? []), ...changes.map(([name, value]) => ({ name, value }))]);
