@@ -422,6 +422,8 @@ test('console changes: backups are switched on, and a topic is forked and undele
   await shown(page, 'the records are kept for');
   await confirm(deletion, 'Delete');
   await visit(page, '/topics/cards-fork/partitions');
+  await shown(page, 'undelete it');
+  expect(await offered(page)).toEqual([]);
   await page.getByRole('link', { name: 'undelete it' }).click();
   await shown(page, 'cards-fork');
   expect(await accessibilityFaults(page)).toEqual([]);

@@ -98,7 +98,7 @@ describe('console', () => {
     await queue.send('now', { id: 'fine-1' });
     const uuid = '3f2b8c1e-7a4d-4e9b-b6f0-5d1c2a9e8f47';
     await queue.send('W'.repeat(80), { id: uuid });
-    await queue.send('later', { id: 'fine-2', delay: '1h' });
+    await queue.send('W'.repeat(80), { id: uuid.replace('3f', '4f'), delay: '1h' });
     await using _ = client.worker(fines, {}, () => Promise.reject(new Error('<b>no such car</b>')));
     await expect.poll(async () => (await queue.job('fine-1')).error, PATIENT).toBeDefined();
     const page = await open(context, `${site.url}/#/queues/fines`);
@@ -109,9 +109,14 @@ describe('console', () => {
     await confirm(fate, 'Close');
     const discard = page.getByRole('row', { name: uuid }).getByRole('button', { name: 'Discard' });
     await discard.waitFor();
+    await shown(page, 'Run now');
     await page.setViewportSize({ ...DESKTOP, width: 1280 });
     const isCut = "[...document.querySelectorAll('.scroll')].some((box) => box.scrollWidth > box.clientWidth)";
-    expect(await page.evaluate(isCut), 'a button is off its card').toBe(false);
+    expect(await page.evaluate(isCut), 'a table is wider than its card').toBe(false);
+    await page.setViewportSize({ ...DESKTOP, width: 850 });
+    const isOff =
+      "[...document.querySelectorAll('td.actions')].some((cell) => cell.getBoundingClientRect().right > innerWidth)";
+    expect(await page.evaluate(isOff), 'a button is off the screen').toBe(false);
     await discard.click();
     await confirm(page.getByRole('dialog'), 'Discard');
     await discard.waitFor({ state: 'detached' });

@@ -226,6 +226,7 @@ describe('console pages', () => {
     const pages = [
       ['/brokers/1', 'The Kafka protocol provides no history'],
       ['/events', 'Not available here'],
+      ['/queues/mails', 'only queues whose workers use it'],
       ['/schemas', 'moldau console --registry URL'],
       ['/connectors', 'moldau console --connect URL'],
       ['/topics/absent/partitions', 'Not found'],

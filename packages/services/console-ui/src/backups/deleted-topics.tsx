@@ -1,8 +1,7 @@
 import type { DeletedTopicData, MadeTopicData, ResourceList, UndeleteTopicRequest } from '@moldau/gateway';
 import { useState } from 'preact/hooks';
-import { ApiError, CLUSTER, send } from '../api/request.ts';
+import { CLUSTER, send } from '../api/request.ts';
 import { onTopic } from '../api/rights.ts';
-import { topicPath } from '../api/topic-paths.ts';
 import { useGet } from '../api/use-load.ts';
 import { ChangeButton, FormDialog } from '../parts/dialog.tsx';
 import { TextField } from '../parts/fields.tsx';
@@ -69,9 +68,7 @@ export function DeletedTopics() {
 
 /** On the pages of a topic that does not exist: says that it was deleted, and offers the undelete while it is kept. */
 export function KeptTopicNote({ name }: { readonly name: string }) {
-  const { error } = useGet<unknown>(topicPath(name));
-  const isMissing = error instanceof ApiError && error.status === 404;
-  const { data } = useGet<ResourceList<DeletedTopicData>>(isMissing ? `${CLUSTER}/deleted-topics` : undefined);
+  const { data } = useGet<ResourceList<DeletedTopicData>>(`${CLUSTER}/deleted-topics`);
   const topic = data?.data.find(({ topic_name }) => topic_name === name);
   if (topic === undefined) return null;
   return (

@@ -118,7 +118,7 @@ function Plan({ plan: { obstacle, data } }: { readonly plan: ResetOffsetsResult 
         rowKey={nameOf}
         columns={[
           { title: 'Partition', value: nameOf, cell: (row) => <Name>{nameOf(row)}</Name> },
-          { title: 'Effect', cell: (row) => <Effect row={row} /> },
+          { title: 'Effect', kind: 'prose', cell: (row) => <Effect row={row} /> },
           { title: 'Committed', kind: 'number', value: (row) => row.current_offset },
           { title: 'New offset', kind: 'number', value: (row) => row.new_offset },
         ]}

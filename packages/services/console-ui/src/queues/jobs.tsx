@@ -41,6 +41,7 @@ const COLUMNS: readonly Column<Job>[] = [
   },
   {
     title: 'Job',
+    kind: 'prose',
     cell: (job) => (
       <span class="mono">
         <Name>{contentText(job)}</Name>

@@ -1,5 +1,8 @@
 import type { ComponentChildren } from 'preact';
+import { ApiError } from '../api/request.ts';
 import { onTopic, useMay } from '../api/rights.ts';
+import { topicPath } from '../api/topic-paths.ts';
+import { useGet } from '../api/use-load.ts';
 import { KeptTopicNote } from '../backups/deleted-topics.tsx';
 import { ForkTopic } from '../backups/fork-topic.tsx';
 import { MadeTopicWarnings } from '../backups/made-topic.tsx';
@@ -22,6 +25,8 @@ interface TopicFrameProps {
 export function TopicFrame({ topic, tab, children }: TopicFrameProps) {
   const { protocol } = useSession();
   const mayProduce = useMay(onTopic('WRITE', topic));
+  const { error } = useGet<unknown>(topicPath(topic));
+  const isMissing = error instanceof ApiError && error.status === 404;
   const tabs = {
     Messages: link`/topics/${topic}/messages`,
     ...(mayProduce && { Produce: link`/topics/${topic}/produce` }),
@@ -35,25 +40,27 @@ export function TopicFrame({ topic, tab, children }: TopicFrameProps) {
       title={topic}
       parent={{ label: 'Topics', href: '#/topics' }}
       actions={
-        <>
-          <FlowLink kind="topic" name={topic} />
-          {protocol === 'grpc' && (
-            <ChangeButton needs={onTopic('CREATE')} dialog={(close) => <ForkTopic topic={topic} onClose={close} />}>
-              Fork topic
+        !isMissing && (
+          <>
+            <FlowLink kind="topic" name={topic} />
+            {protocol === 'grpc' && (
+              <ChangeButton needs={onTopic('CREATE')} dialog={(close) => <ForkTopic topic={topic} onClose={close} />}>
+                Fork topic
+              </ChangeButton>
+            )}
+            <ChangeButton
+              needs={onTopic('DELETE', topic)}
+              danger
+              dialog={(close) => <DeleteTopic topic={topic} onClose={close} />}
+            >
+              Delete topic
             </ChangeButton>
-          )}
-          <ChangeButton
-            needs={onTopic('DELETE', topic)}
-            danger
-            dialog={(close) => <DeleteTopic topic={topic} onClose={close} />}
-          >
-            Delete topic
-          </ChangeButton>
-        </>
+          </>
+        )
       }
     >
       <ProblemsOf kind="topic" name={topic} />
-      <KeptTopicNote name={topic} />
+      {isMissing && <KeptTopicNote name={topic} />}
       <MadeTopicWarnings topic={topic} />
       <Tabs label="Topic" tabs={tabs} current={tab} />
       {children}

@@ -47,9 +47,11 @@ export function queueRoutes(): Route[] {
         const [queue] = await summariseQueues(request, request.path.queue_id, gaps);
         if (queue !== undefined) return { ...queue, gaps: gaps.all };
         const passing = gaps.all.find(({ lacks }) => lacks !== undefined);
-        throw passing === undefined
-          ? noQueue(request.path.queue_id)
-          : new MoldauError('COORDINATOR_NOT_AVAILABLE', passing.message);
+        if (passing !== undefined) throw new MoldauError('COORDINATOR_NOT_AVAILABLE', passing.message);
+        const name = request.path.queue_id;
+        if (!gaps.all.some(({ code }) => code === 'UNSUPPORTED_VERSION')) throw noQueue(name);
+        const message = `the Kafka protocol shows only queues whose workers use it, and ${name} is not among them: use the gRPC address of a Moldau cluster, without kafka://`;
+        throw new MoldauError('GROUP_ID_NOT_FOUND', message);
       },
     ),
     ...(
