@@ -1,4 +1,4 @@
-import { createClient } from '@moldau/client';
+import { createClient, defineQueue, string } from '@moldau/client';
 import { startConsole } from '@moldau/console';
 import { pinoLogger } from '@moldau/host';
 import { expect, test } from 'vitest';
@@ -14,7 +14,8 @@ test('console sign-in: a link opens after it, with the rights of the user, until
   await using stack = new AsyncDisposableStack();
   const cluster = stack.adopt(await startLockedCluster(), (started) => started.close());
   const { bootstrap, kafkaBootstrap } = cluster.local;
-  const admin = stack.use(createClient({ bootstrap, tls: cluster.tls('admin') })).admin();
+  const own = stack.use(createClient({ bootstrap, tls: cluster.tls('admin') }));
+  const admin = own.admin();
   const login = { User: 'ann', Password: 'long enough' };
   await admin.createTopics([{ name: 'hers' }, { name: 'secret' }]);
   await admin.setPassword({ name: login.User, password: login.Password });
@@ -55,6 +56,23 @@ test('console sign-in: a link opens after it, with the rights of the user, until
   await fill(page, login);
   await press(page, 'Sign in');
   await expect.poll(() => offered(page), PATIENT).toEqual(['Show in flow', 'Fork topic']);
+
+  // To send a letter back needs Write on the queue's topic, and to discard it does not.
+  const mails = defineQueue('mails', { value: string(), partitions: 1, retries: 0 });
+  await own.queue(mails).send('hello');
+  stack.use(own.worker(mails, {}, () => Promise.reject(new Error('no address'))));
+  await admin.createAcls(
+    (['read', 'delete', 'describe-configs'] as const).flatMap((operation) =>
+      (['topic', 'group'] as const).flatMap((resourceType) =>
+        ['mails', 'dlq.mails', 'moldau-resent-dlq.mails'].map((resourceName) => {
+          return { principal: 'User:ann', operation, resourceType, resourceName };
+        }),
+      ),
+    ),
+  );
+  await visit(page, '/queues/mails');
+  await page.getByRole('button', { name: /^Discard/ }).waitFor(PATIENT);
+  expect(await page.getByRole('button', { name: /^Send/ }).count()).toBe(0);
   await Promise.all([page.waitForEvent('load'), press(page, 'Sign out')]);
   await shown(page, 'Sign in to Moldau');
 

@@ -33,7 +33,11 @@ export function checkNoNewJobs(queue: string, { expected, present }: Record<'exp
     });
     if (conflict !== undefined) throw new MoldauError('CONFLICT', conflict);
   }
-  if (expected.jobs === null || present.jobs === null || present.jobs <= expected.jobs) return;
-  const difference = `it has ${counted(present.jobs, 'unfinished job')} now, not ${expected.jobs}`;
+  if (!present.jobs) return;
+  const hasGrown = expected.topics.some(({ name, ends }) =>
+    present.topics.find((each) => each.name === name)?.ends?.some((end, at) => ends !== null && end > (ends[at] ?? 0)),
+  );
+  if (!hasGrown && present.jobs <= (expected.jobs ?? present.jobs)) return;
+  const difference = `it has got new jobs, and has ${counted(present.jobs, 'unfinished job')} now`;
   throw new MoldauError('CONFLICT', conflictText(`queue ${queue}`, difference));
 }

@@ -172,6 +172,9 @@ describe('a change names its state', () => {
     const outdated = await deletion();
     expect(await confirmedAfter('user delete eve', () => renew('two'))).toMatchObject(conflict('another password'));
     expect(await ask('DELETE', outdated)).toMatchObject(refusal(409, 'another password'));
+    // A script with an unset variable sends these.
+    for (const path of ['/users/eve?expected_version=', '/topics/any?expected_topic_id='])
+      expect(await ask('DELETE', path)).toMatchObject(refusal(400, 'expected_'));
     expect(await ask('DELETE', await deletion())).toMatchObject({ status: 204 });
   });
 
@@ -255,6 +258,7 @@ describe('a change names its state', () => {
     );
     expect(await ask('POST', '/queues/late/purge', { expected_state })).toMatchObject({ status: 200 });
     expect((await queue.jobs()).jobs).toMatchObject([{ id: 'unseen' }]);
+    expect(await ask('POST', '/queues/late/delete', { expected_state })).toMatchObject(refusal(409, 'new jobs'));
     const ofOtherTopic = { job_id: '@0:1', expected_topic_id: 'AAAAAAAAAAAAAAAAAAAAAg' };
     expect(await ask('POST', '/queues/late/jobs:cancel', ofOtherTopic)).toMatchObject({ status: 409 });
 

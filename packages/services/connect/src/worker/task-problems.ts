@@ -1,4 +1,5 @@
 /** Finds out, before a connector is stored, which of its files and topics would make its tasks fail. */
+import { plumbingOwner } from '@moldau/base';
 import { allowedPath, PathError } from '../sdk/allowed-path.ts';
 import type { ConfigProblems } from '../sdk/config.ts';
 import { configOf } from '../sdk/parse-config.ts';
@@ -24,8 +25,14 @@ export function taskProblems(
     }
   }
   for (const [setting, topics] of Object.entries(knownTopics(plugins, resolved))) {
-    const [problem] = topics.flatMap((topic) => checkTopic(topic) ?? []);
+    const [problem] = topics.flatMap((topic) => checkTopic(topic) ?? checkNotInternal(topic) ?? []);
     if (problem !== undefined) problems.set(setting, problem);
   }
   return Object.fromEntries(problems);
+}
+
+/** Judges by the name alone. */
+function checkNotInternal(topic: string): string | undefined {
+  const owner = plumbingOwner(topic, () => undefined);
+  return owner && `The topic ${topic} is kept for the state of the brokers or of a service.`;
 }

@@ -168,6 +168,7 @@ describe('REST API', () => {
     [{ ...sink, 'errors.deadletterqueue.topic.name': 't' }, 'its own dead letters'],
     [{ ...source, count: reference('env:PATH') }, 'does not allow configurations to read the variable PATH'],
     [{ ...source, count: reference(`file:${allowed}/../outside`) }, 'does not allow configurations to read the file'],
+    [{ ...source, topic: '_schemas' }, 'is kept for the state of the brokers or of a service'],
     [{ ...source, count: reference(`file:${allowed}/db.properties:none`) }, 'has no property none'],
   ] as const)('an invalid configuration is rejected (%#)', async ([config, message]) => {
     const { body } = await rig.call('PUT', '/connectors/x/config', config);

@@ -9,8 +9,11 @@ export function parseJson(text: string): unknown {
   });
 }
 
-/** Writes JSON, with bigints as numbers. */
+/** Writes JSON, with bigints as numbers. Old Kafka brokers have no topic ids, and the gateway refuses an empty one. */
 export function writeJson(value: unknown): string {
   const { rawJSON } = JSON as unknown as { rawJSON(text: string): unknown };
-  return JSON.stringify(value, (_, each: unknown) => (typeof each === 'bigint' ? rawJSON(String(each)) : each));
+  return JSON.stringify(value, (name, each: unknown) => {
+    if (name === 'expected_topic_id' && each === '') return undefined;
+    return typeof each === 'bigint' ? rawJSON(String(each)) : each;
+  });
 }

@@ -1,6 +1,6 @@
 import type { DeadLetter, DeadLetterList, QueueSummary } from '@moldau/gateway';
 import { send } from '../api/request.ts';
-import { onTopic } from '../api/rights.ts';
+import { onGroup, onTopic, useMay } from '../api/rights.ts';
 import { placeText, SEARCH_DEFAULTS, searchLink } from '../api/search-query.ts';
 import { topicLink } from '../api/topic-paths.ts';
 import { useGet } from '../api/use-load.ts';
@@ -52,7 +52,9 @@ function LettersTable({
   readonly topic: string;
 }) {
   const isWhole = list.is_count_exact && list.count === list.data.length;
-  const canSend = queue.topics !== null;
+  const mayMark = useMay(onGroup('READ', list.resent_group_id ?? ''));
+  const mayWrite = useMay((queue.topics ?? []).flatMap((name) => onTopic('WRITE', name)));
+  const canSend = mayMark && mayWrite;
   const dialog = (letter?: DeadLetter) => (close: () => void) => (
     <SendBack queue={queue} list={list} letter={letter} onClose={close} />
   );
@@ -132,17 +134,19 @@ function LettersTable({
                   Send back
                 </ChangeButton>
               )}
-              <ConfirmButton
-                needs={needs}
-                look="quiet"
-                danger
-                text="Discard"
-                label={`Discard ${placeText(letter)}`}
-                question={`Discard ${letter.job_id === null ? 'this job' : `the job ${letter.job_id}`}?`}
-                onConfirm={() => discard(letter)}
-              >
-                Its dead letter is deleted, and it never runs. This cannot be undone.
-              </ConfirmButton>
+              {mayMark && (
+                <ConfirmButton
+                  needs={needs}
+                  look="quiet"
+                  danger
+                  text="Discard"
+                  label={`Discard ${placeText(letter)}`}
+                  question={`Discard ${letter.job_id === null ? 'this job' : `the job ${letter.job_id}`}?`}
+                  onConfirm={() => discard(letter)}
+                >
+                  Its dead letter is deleted, and it never runs. This cannot be undone.
+                </ConfirmButton>
+              )}
             </>
           ),
         },

@@ -4,6 +4,7 @@ import { topicPath } from '../api/topic-paths.ts';
 import { useGet } from '../api/use-load.ts';
 import { FormDialog } from '../parts/dialog.tsx';
 import { Loaded, Note } from '../parts/states.tsx';
+import { queryOf } from '../state/address.ts';
 import { navigate } from '../state/navigation.ts';
 import { sentence } from '../text/visible.ts';
 
@@ -12,8 +13,8 @@ export function DeleteTopic({ topic, onClose }: { readonly topic: string; readon
   const load = useGet<TopicDeletionData>(`${topicPath(topic)}/deletion`, 0);
   const remove = async (): Promise<string> => {
     if (load.data === undefined) throw new Error('Wait for the plan.');
-    const expected = new URLSearchParams({ expected_topic_id: load.data.topic_id, expected_keeps: load.data.keeps });
-    await send('DELETE', `${topicPath(topic)}?${expected}`);
+    const expected = queryOf({ expected_topic_id: load.data.topic_id, expected_keeps: load.data.keeps });
+    await send('DELETE', topicPath(topic) + expected);
     navigate('#/topics');
     return `Deleted the topic ${topic}.`;
   };

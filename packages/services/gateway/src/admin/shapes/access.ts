@@ -1,5 +1,5 @@
 import { z } from '@hono/zod-openapi';
-import { resource, validateOnly } from './resource.ts';
+import { NamedState, resource, validateOnly } from './resource.ts';
 
 const ResourceType = z.enum(['TOPIC', 'GROUP', 'CLUSTER', 'TRANSACTIONAL_ID', 'DELEGATION_TOKEN', 'USER']);
 const PatternType = z.enum(['LITERAL', 'PREFIXED']);
@@ -87,7 +87,7 @@ export const UserData = z
 export type UserData = z.infer<typeof UserData>;
 
 export const DeleteUserQuery = z.object({
-  expected_version: z.string().optional().openapi({ description: 'Answers 409 if the user has another by now.' }),
+  expected_version: NamedState.optional().openapi({ description: 'Answers 409 if the user has another by now.' }),
 });
 
 /** `PUT ~/users/{user_name}` creates the user, or replaces the password. */

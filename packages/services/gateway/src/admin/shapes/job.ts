@@ -1,7 +1,7 @@
 import { z } from '@hono/zod-openapi';
 import { wholeNumber } from '../../app/parameters.ts';
 import { DecodedRecord } from '../../decode/shapes.ts';
-import { Long } from './resource.ts';
+import { Long, NamedState } from './resource.ts';
 
 const JobState = z.enum(['waiting', 'delayed', 'running']);
 const topic_name = z.string().optional().openapi({ description: 'Needed only if the queue reads several topics.' });
@@ -46,7 +46,7 @@ export type JobList = z.infer<typeof JobList>;
 export const JobRequest = z
   .strictObject({
     ...jobName,
-    expected_topic_id: z.string().optional().openapi({ description: 'The `topic_id` of the list.' }),
+    expected_topic_id: NamedState.optional().openapi({ description: 'The `topic_id` of the list.' }),
   })
   .openapi('JobRequest');
 

@@ -1,6 +1,6 @@
 import { z } from '@hono/zod-openapi';
 import { DecodedRecord } from '../../decode/shapes.ts';
-import { gaps, Long, PartitionId, PartitionRef } from './resource.ts';
+import { gaps, Long, NamedState, PartitionId, PartitionRef } from './resource.ts';
 
 export const JobCounts = z.object({
   waiting: Long.nullable(),
@@ -98,6 +98,7 @@ export const DeadLetterList = z
   .object({
     topic_name: z.string().nullable().openapi({ description: 'null if the queue keeps no dead letters.' }),
     topic_id: z.string().optional(),
+    resent_group_id: z.string().optional().openapi({ description: 'To resend or discard needs Read on this group.' }),
     reads_committed: z.boolean().openapi({ description: 'Whether the workers skip the jobs of aborted transactions.' }),
     data: z.array(DeadLetter).openapi({ description: 'The newest ones.' }),
     count: Long,
@@ -112,7 +113,7 @@ export type DeadLetterList = z.infer<typeof DeadLetterList>;
 /** `POST ~/queues/{queue_id}/dead-letters:resend` */
 export const ResendRequest = z
   .strictObject({
-    expected_topic_id: z.string().optional().openapi({ description: 'The `topic_id` of the list.' }),
+    expected_topic_id: NamedState.optional().openapi({ description: 'The `topic_id` of the list.' }),
     ranges: z
       .array(OffsetRange)
       .min(1)

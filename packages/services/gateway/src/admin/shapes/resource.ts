@@ -64,6 +64,9 @@ export const validateOnly = {
   validate_only: z.boolean().optional().openapi({ description: 'Changes nothing, and answers as if it had.' }),
 };
 
+/** An id or a version that a change names. An empty one would switch the check off. */
+export const NamedState = z.string().min(1);
+
 export const expectedTopicId = {
-  expected_topic_id: z.string().optional().openapi({ description: 'Answers 409 if the topic has another id by now.' }),
+  expected_topic_id: NamedState.optional().openapi({ description: 'Answers 409 if the topic has another id by now.' }),
 };

@@ -3,7 +3,7 @@ import { present, topicConflict } from '@moldau/base';
 import { MoldauError } from '@moldau/client';
 import { unlessError } from '@moldau/client/parts';
 import { HttpError } from '@moldau/http';
-import { cutError, JOB_ID } from '@moldau/records';
+import { cutError, JOB_ID, resentGroupOf } from '@moldau/records';
 import { hasRecord, jobIdOfLetter, type Letter, Letters, type Place } from '../../dead-letters/letters.ts';
 import { checkMayDiscard, discard, openSender, resend } from '../../dead-letters/resend.ts';
 import { readRanges, resentEnd } from '../../dead-letters/resent-ranges.ts';
@@ -34,7 +34,7 @@ export async function listLetters(scope: AdminScope, group: string, decoder: Rec
   // The brokers may create the topic only for its first letter.
   const log =
     topic === null ? undefined : await unlessError('UNKNOWN_TOPIC_OR_PARTITION', unsentPlaces(scope, { topic, group }));
-  if (log === undefined) return { ...head, data: [], count: 0, is_count_exact: true, ranges: [] };
+  if (topic === null || log === undefined) return { ...head, data: [], count: 0, is_count_exact: true, ranges: [] };
   const share = BigInt(Math.ceil(LIST_RECORDS_MAX / log.places.length));
   // Letters without their records stay listed, also among those that were sent back.
   const places = log.places.map((place) => ({ ...place, start: larger(place.first, place.end - share) }));
@@ -53,6 +53,7 @@ export async function listLetters(scope: AdminScope, group: string, decoder: Rec
   return {
     ...head,
     topic_id: log.topicId,
+    resent_group_id: resentGroupOf(topic),
     data,
     count: found.length,
     is_count_exact: bytes <= LIST_BYTES_MAX && log.places.every(({ start, end }) => end - start <= share),
