@@ -1,7 +1,8 @@
 export { silentVoters, VOTER_SILENT_MS } from '@moldau/metadata';
 export { accessRule, aclsApplyingTo } from './access.ts';
 export { type Call, unlessRejected } from './call.ts';
-export { configLosses, planConfigLosses } from './config-losses.ts';
+export { planConfigChange } from './config-change.ts';
+export { configLosses } from './config-losses.ts';
 export { diagnose } from './diagnose.ts';
 export { planFactor } from './factor-plan.ts';
 export {

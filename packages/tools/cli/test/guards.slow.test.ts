@@ -145,6 +145,39 @@ describe('internal state', () => {
     expect(await ask('DELETE', '/topics/totals-sum-changelog?allow_internal=true')).toMatchObject({ status: 204 });
   });
 
+  test('a config that loses records of an owned topic, or its mark, is refused', async () => {
+    const configs = { 'cleanup.policy': 'compact', 'segment.bytes': '67108864' };
+    const topic = 'cents-sum-changelog';
+    await admin.createTopics(['cents-topology', topic].map((name) => ({ name, partitions: 1, configs })));
+    const advice = 'moldau streams reset cents';
+    for (const change of ['cleanup.policy=delete retention.ms=1s', 'cleanup.policy=', 'segment.bytes=1MiB'])
+      expect((await moldau(`topic config set ${topic} ${change}`)).err).toContain(advice);
+    const [base, data] = [`/topics/${topic}/configs`, [{ name: 'cleanup.policy', value: 'delete' }]];
+    for (const verb of ['plan', 'alter'])
+      expect(await ask('POST', `${base}:${verb}`, { data })).toMatchObject(refusal(400, advice));
+    expect(await ask('PUT', `${base}/cleanup.policy`, { value: 'delete' })).toMatchObject(refusal(400, advice));
+    expect(await ask('DELETE', `${base}/cleanup.policy`)).toMatchObject(refusal(400, advice));
+    using directory = mkdtempDisposableSync(path.join(tmpdir(), 'owned-'));
+    const file = path.join(directory.path, 'cluster.json');
+    writeFileSync(file, JSON.stringify({ topics: [{ name: topic, config: { 'cleanup.policy': 'delete' } }] }));
+    expect((await moldau('cluster apply', file)).err).toContain(advice);
+    expect(await moldau('cluster apply --allow-internal --dry-run', file)).toMatchObject({ code: 0 });
+    expect(await moldau(`topic config set ${topic} max.compaction.lag.ms=1h`)).toMatchObject({ code: 0 });
+    expect(await moldau(`topic config unset ${topic} segment.bytes --allow-internal --dry-run`)).toMatchObject({
+      code: 0,
+    });
+    expect(await ask('POST', `${base}:alter?allow_internal=true`, { data })).toMatchObject({ status: 204 });
+  });
+
+  test('the configs that the manual changes on owned topics are not refused', async () => {
+    await client.ensureQueue(defineQueue('bills', { value, partitions: 1 }));
+    expect(await moldau('topic config set bills retention.ms=1h')).toMatchObject({ code: 0 });
+    expect((await moldau('topic config set bills cleanup.policy=compact')).code).not.toBe(0);
+    await cluster.createTopic('_schemas', { partitions: 1 });
+    expect((await moldau('topic config set _schemas retention.ms=1s')).err).toContain('moldau schema delete');
+    expect(await moldau('topic config set _schemas cleanup.policy=compact')).toMatchObject({ code: 0 });
+  });
+
   test('the group and the topics of a queue are left to its commands, and its topic is free afterwards', async () => {
     const queue = client.queue(defineQueue('reports', { value, partitions: 1 }));
     await queue.send('job');
@@ -274,12 +307,21 @@ test('previews: the gateway and a dry run say the same of a lower retention and 
   await cluster.createTopic('kept', { partitions: 1, configs: { 'retention.ms': '-1' } });
   const lower = (await ask('POST', '/topics/kept/configs:plan', { data: [{ name: 'retention.ms', value: '1h' }] }))
     .json;
-  expect(lower.effects).toEqual([expect.stringContaining('older than 60 min')]);
+  expect(lower.effects).toEqual([expect.stringContaining('older than 1 h')]);
   expect((await moldau('topic config set kept retention.ms=1h --dry-run')).err).toContain(lower.effects[0]);
   const grown = (await ask('PATCH', '/topics/kept', { partitions_count: 2, validate_only: true })).json;
   expect((await moldau('topic add-partitions kept --to 2 --dry-run')).err).toContain(grown.effects.join('\n'));
   expect((await ask('GET', '/topics/kept')).json.partitions_count).toBe(1);
   expect((await ask('GET', '/topics/kept/configs/retention.ms')).json.value).toBe('-1');
+});
+
+test('a terminal is asked before a config loses records', async () => {
+  await cluster.createTopic('asked', { partitions: 1, configs: { 'retention.ms': '-1' } });
+  const inForce = async () => (await ask('GET', '/topics/asked/configs/retention.ms')).json.value;
+  const unchanged = async () => expect(await inForce()).toBe('-1');
+  const ended = await confirmedAfter('topic config set asked retention.ms=1h', unchanged);
+  expect(ended).toMatchObject({ code: 0, err: expect.stringContaining('cannot be undone. Continue?') });
+  await expect.poll(inForce, PATIENT).toBe('3600000');
 });
 
 test('run a schedule: requests with one id send one job', async () => {

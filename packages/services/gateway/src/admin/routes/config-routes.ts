@@ -1,6 +1,6 @@
 /** The configs of the cluster, of brokers and of topics have the same routes. */
 
-import { planConfigLosses, unlessRejected } from '@moldau/admin-plans';
+import { planConfigChange, unlessRejected } from '@moldau/admin-plans';
 import {
   type BrokerDescription,
   type ConfigAlteration,
@@ -13,6 +13,7 @@ import type { Route } from '../../app/route.ts';
 import { type AdminScope, adminRoute, type PathValues, requireFound } from '../admin-route.ts';
 import type { Links } from '../links.ts';
 import { findBroker, findTopic } from '../lookups.ts';
+import { InternalQuery } from '../owned-state.ts';
 import { AlterConfigsRequest, ConfigData, PlanConfigsRequest, UpdateConfigRequest } from '../shapes/config.ts';
 import { listOf, PlannedEffects } from '../shapes/resource.ts';
 import { forgetPolicies, readableConfigs } from '../views/topic-configs.ts';
@@ -27,6 +28,7 @@ const SOURCES: Readonly<Record<string, ConfigData['source']>> = {
 
 type Owner = 'Cluster' | 'Broker' | 'Topic';
 type ConfigRequest = AdminScope & { readonly path: Partial<PathValues> };
+type ChangeRequest = ConfigRequest & { readonly query: { readonly allow_internal?: boolean | undefined } | undefined };
 
 export function configRoutes(): Route[] {
   return [
@@ -74,6 +76,7 @@ export function configRoutes(): Route[] {
 function routesOf(owner: Owner, path: string): Route[] {
   const whose = owner === 'Cluster' ? 'of all brokers' : `of a ${owner.toLowerCase()}`;
   const one = `${path}/{name}` as const;
+  const guarded = owner === 'Topic' && { query: InternalQuery };
   return [
     adminRoute(
       {
@@ -94,6 +97,7 @@ function routesOf(owner: Owner, path: string): Route[] {
         path: `${path}:alter`,
         id: `alter${owner}Configs`,
         summary: `Change configs ${whose}: all or none`,
+        ...guarded,
         body: AlterConfigsRequest,
         // A value may be a password.
         subject: ({ body }) => body.data.map(({ name }) => name),
@@ -107,6 +111,7 @@ function routesOf(owner: Owner, path: string): Route[] {
         id: `plan${owner}Configs`,
         summary: `Check a change of configs ${whose}, and show what it would lose`,
         onlyPlans: true,
+        ...guarded,
         body: PlanConfigsRequest,
         response: PlannedEffects,
       },
@@ -115,8 +120,7 @@ function routesOf(owner: Owner, path: string): Route[] {
         const { target } = await targetOf(request);
         const alterations = alterationsOf(target, body);
         await admin.alterConfigs(alterations, { ...call, validateOnly: true });
-        const changes = alterations.map(({ setting, value }) => [setting, value] as const);
-        return { effects: await planConfigLosses(admin, target, changes, call) };
+        return { effects: await plan(request, target, alterations) };
       },
     ),
     adminRoute(
@@ -139,12 +143,19 @@ function routesOf(owner: Owner, path: string): Route[] {
         path: one,
         id: `update${owner}Config`,
         summary: `Set a config ${whose}`,
+        ...guarded,
         body: UpdateConfigRequest,
       },
       (request) => alter(request, { data: [{ name: request.path.name, value: request.body.value }] }),
     ),
     adminRoute(
-      { method: 'delete', path: one, id: `delete${owner}Config`, summary: `Give a config ${whose} its default` },
+      {
+        method: 'delete',
+        path: one,
+        id: `delete${owner}Config`,
+        summary: `Give a config ${whose} its default`,
+        ...guarded,
+      },
       (request) => alter(request, { data: [{ name: request.path.name, operation: 'DELETE' }] }),
     ),
   ];
@@ -170,9 +181,21 @@ async function describe(request: ConfigRequest): Promise<ConfigData[]> {
   return described.flatMap((each) => configData(request.links, each)).map((config) => ({ ...config, ...id }));
 }
 
-async function alter(request: ConfigRequest, body: AlterConfigsRequest): Promise<void> {
+function plan(
+  { admin, call, query }: ChangeRequest,
+  target: ConfigTarget,
+  alterations: readonly ConfigAlteration[],
+): Promise<string[]> {
+  const changes = alterations.map(({ setting, value }) => [setting, value] as const);
+  return planConfigChange(admin, { target, changes, allowInternal: query?.allow_internal }, call);
+}
+
+async function alter(request: ChangeRequest, body: AlterConfigsRequest): Promise<void> {
   const { target } = await targetOf(request);
-  await request.admin.alterConfigs(alterationsOf(target, body), { ...request.call, validateOnly: body.validate_only });
+  const alterations = alterationsOf(target, body);
+  // Only the plan of a topic refuses anything.
+  if (target.type === 'topic') await plan(request, target, alterations);
+  await request.admin.alterConfigs(alterations, { ...request.call, validateOnly: body.validate_only });
   forgetPolicies(request.client);
 }
 

@@ -1,9 +1,10 @@
-import { configLosses, GROWTH_EFFECTS } from '@moldau/admin-plans';
+import { GROWTH_EFFECTS, planConfigChange } from '@moldau/admin-plans';
 import { counted } from '@moldau/base';
 import { declareLists, partsOf } from '@moldau/client/parts';
 import { idleTopicConfigs } from '@moldau/settings';
 import { EXIT } from '../../cli-error.ts';
 import type { Context } from '../../context.ts';
+import type { InternalOptions } from '../../input/allow-internal.ts';
 import { type Declaration, readDeclaration } from '../../input/declaration.ts';
 import { readDocuments } from '../../input/documents.ts';
 import type { MoveOptions } from '../../moves/move-run.ts';
@@ -18,9 +19,9 @@ import { withGrants } from './apply/queue-grants.ts';
 import { queueSteps } from './apply/queue-steps.ts';
 import { checkMinimums } from './apply/raised-minimums.ts';
 import { openServices, planService, type ServiceOptions } from './apply/services.ts';
-import type { Step } from './apply/step.ts';
+import { about, type Step } from './apply/step.ts';
 
-export interface ApplyOptions extends MoveOptions, ServiceOptions {
+export interface ApplyOptions extends MoveOptions, ServiceOptions, InternalOptions {
   /** Replicas are placed only when this many brokers run, so that they are spread over all of them. */
   readonly brokers?: number;
 }
@@ -57,7 +58,7 @@ export async function applyFile(context: Context, file: string, options: ApplyOp
   steps.push(...(await factorSteps(context, admin, factors, options)));
   const servicePlans: (() => Promise<readonly Step[]>)[] = [];
   for (const service of services) servicePlans.push(await planService(context, service));
-  noteEffects(context, before, present);
+  await planEffects(context, [...before, ...after], options);
   if (isDryRun) context.note('nothing was changed: --dry-run');
   else await confirmLosses(context, steps, file);
 
@@ -93,13 +94,20 @@ function noteIdleConfigs(context: Context, { topics }: Declaration, present: Cur
   }
 }
 
-function noteEffects(context: Context, changes: readonly Change[], present: CurrentState): void {
+/** Notes what the changes will lose. @throws CliError if a plan refuses one */
+async function planEffects(
+  context: Context,
+  changes: readonly Change[],
+  { allowInternal }: InternalOptions,
+): Promise<void> {
+  const admin = await context.admin();
   for (const change of changes) {
     if (change.kind === 'add-partitions') context.note(`topic ${change.name}: ${GROWTH_EFFECTS.join('; ')}`);
     if (change.kind !== 'set-config') continue;
     const { target, config } = change;
-    for (const loss of configLosses(entriesOf(target, present), Object.entries(config)))
-      context.note(`${targetText(target)}: ${loss}`);
+    const plan = () =>
+      planConfigChange(admin, { target, changes: Object.entries(config), allowInternal }, context.call);
+    for (const loss of await about(targetText(target), plan)) context.note(`${targetText(target)}: ${loss}`);
   }
 }
 

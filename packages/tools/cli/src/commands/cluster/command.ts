@@ -1,5 +1,6 @@
 import type { CliCommand } from '../../cli-command.ts';
 import { local, PREVIEWS, READS } from '../../declarations.ts';
+import { allowInternal } from '../../input/allow-internal.ts';
 import { rateOption, WAIT_HELP } from '../../input/move-options.ts';
 import { collect, integer, integers, nonEmpty } from '../../input/option-values.ts';
 import { addConfig } from '../config/command.ts';
@@ -47,6 +48,7 @@ export function addCluster(program: CliCommand): void {
     .option('--connect-url <url>', 'of a Connect worker (env MOLDAU_CONNECT_URL); default http://127.0.0.1:8083')
     .option('--connect-user <name>', 'login there (env MOLDAU_CONNECT_USER and MOLDAU_CONNECT_PASSWORD)')
     .option('--connect-ca <file>', 'authorities of its certificate (env MOLDAU_CONNECT_CA)')
+    .addOption(allowInternal())
     .runs(PREVIEWS, async (context, file: string, options) =>
       (await import('./apply.ts')).applyFile(context, file, options),
     );

@@ -2,6 +2,7 @@ import type { ConfigTarget } from '@moldau/client';
 import type { CliCommand, Parsed } from '../../cli-command.ts';
 import type { Context } from '../../context.ts';
 import { PREVIEWS, READS } from '../../declarations.ts';
+import { allowInternal, type InternalOptions } from '../../input/allow-internal.ts';
 
 /** Adds `config get|set|unset` to a noun. Only the settings of the cluster take no name. */
 export function addConfig(noun: CliCommand, type: ConfigTarget['type']): void {
@@ -16,7 +17,7 @@ export function addConfig(noun: CliCommand, type: ConfigTarget['type']): void {
         context: Context,
         target: ConfigTarget,
         rest: readonly string[],
-        flags: { readonly force?: boolean },
+        flags: InternalOptions & { readonly force?: boolean },
       ) => Promise<number>,
     ) =>
     (context: Context, ...parsed: Parsed): Promise<number> => {
@@ -53,5 +54,7 @@ export function addConfig(noun: CliCommand, type: ConfigTarget['type']): void {
     );
   if (type !== 'topic') return;
   for (const command of [set, unset])
-    command.option('--force', 'turn tiering off even if older records that only some replicas have may be lost');
+    command
+      .option('--force', 'turn tiering off even if older records that only some replicas have may be lost')
+      .addOption(allowInternal());
 }

@@ -1,10 +1,11 @@
-import { configLosses, planConfigLosses } from '@moldau/admin-plans';
+import { configLosses, planConfigChange } from '@moldau/admin-plans';
 import { withoutUnit } from '@moldau/base';
 import type { ConfigTarget } from '@moldau/client';
 import { brokersText, shardsOfUnit } from '@moldau/metadata';
 import { CORDONED_LOG_DIRS, idleTopicConfigs, isManagedConfig } from '@moldau/settings';
 import { CliError, EXIT, explain, usageError } from '../../cli-error.ts';
 import type { Context } from '../../context.ts';
+import type { InternalOptions } from '../../input/allow-internal.ts';
 import { noteIdleCordons } from '../../moves/cordons.ts';
 
 /** Name of a target in messages, and its `config get` command. */
@@ -51,7 +52,7 @@ export async function changeConfig(
   context: Context,
   target: ConfigTarget,
   changes: readonly (readonly [setting: string, value: string | undefined])[],
-  { force }: { readonly force?: boolean } = {},
+  { force, allowInternal }: InternalOptions & { readonly force?: boolean } = {},
 ): Promise<number> {
   const validateOnly = context.options.dryRun ?? false;
   const unset = changes.filter(([, value]) => value === undefined).map(([setting]) => setting);
@@ -62,10 +63,13 @@ export async function changeConfig(
     await context.confirm([what, ...configLosses([], changes)].join('; '));
   }
   const admin = await context.admin();
-  const losses = isAsked ? [] : await planConfigLosses(admin, target, changes, context.call);
+  const losses = isAsked ? [] : await planConfigChange(admin, { target, changes, allowInternal }, context.call);
   const alterations = changes.map(([setting, value]) => ({ ...target, setting, value }));
-  await admin.alterConfigs(alterations, { ...context.call, validateOnly, force });
-  for (const loss of losses) context.note(loss);
+  // No loss is announced for a change that the cluster refuses.
+  if (validateOnly || losses.length > 0)
+    await admin.alterConfigs(alterations, { ...context.call, validateOnly: true, force });
+  await announce(context, losses);
+  if (!validateOnly) await admin.alterConfigs(alterations, { ...context.call, force });
   if (target.type === 'topic') {
     const [described] = await admin.describeConfigs([target], context.call);
     noteIdleConfigs(context, [...(described?.entries ?? []), ...changes.map(([name, value]) => ({ name, value }))]);
@@ -85,6 +89,14 @@ export async function changeConfig(
       { header: 'VALUE', value: (change) => change.value ?? '(default)' },
     ],
   });
+}
+
+/** Asks in a terminal. A script goes on without `-y`, as those for 0.3.0 expect. */
+async function announce(context: Context, losses: readonly string[]): Promise<void> {
+  const { io, options } = context;
+  const asks = losses.length > 0 && io.stdin.isTTY === true && options.yes !== true && options.dryRun !== true;
+  if (asks) await context.confirm(losses.join('; '));
+  else for (const loss of losses) context.note(loss);
 }
 
 async function warnOfOtherShards(context: Context, brokerId: number): Promise<void> {
