@@ -11,12 +11,17 @@ export interface Call {
 const UNTOLD =
   /^(UNKNOWN_TOPIC_OR_PARTITION|INVALID_TOPIC_EXCEPTION|GROUP_ID_NOT_FOUND|UNSUPPORTED_VERSION|\w+_AUTHORIZATION_FAILED)$/;
 
+/** Whether a failure only says that the item is missing or hidden from the caller. */
+export function isUntold(error: unknown): boolean {
+  return error instanceof MoldauError && UNTOLD.test(error.code);
+}
+
 /** Returns undefined if the item is missing or hidden from the caller. A change then meets its own errors. @throws any other failure */
 export async function ifTold<T>(asking: Promise<T>): Promise<T | undefined> {
   try {
     return await asking;
   } catch (error) {
-    if (error instanceof MoldauError && UNTOLD.test(error.code)) return undefined;
+    if (isUntold(error)) return undefined;
     throw error;
   }
 }

@@ -49,8 +49,15 @@ export {
   topicOfQueue,
   topicsOf,
 } from './queues.ts';
-export { recordLossText, topicsForRecordDeletion } from './record-deletion.ts';
+export { recordLossText, type TopicWithQueues, topicsForRecordDeletion } from './record-deletion.ts';
 export { type Copy, type CopySize, copyOf, sumOf, withSizes } from './replica-sizes.ts';
 export { commitsOf, planSeek, type Seek, type SeekTarget, type WantedSeek } from './seek-plan.ts';
-export { groupOwner, ownerText, refuseOwned } from './state-owners.ts';
+export {
+  groupOwner,
+  ownerText,
+  refuseAnyOwned,
+  refuseJoiningOwned,
+  refuseOwned,
+  refuseOwnedAsLetters,
+} from './state-owners.ts';
 export { deletePlannedTopics, planTopicDeletion, purgeLossText } from './topic-deletion.ts';

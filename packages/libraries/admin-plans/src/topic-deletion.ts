@@ -1,10 +1,12 @@
 /** Plans the deletion of topics: what goes, and what an undelete can bring back. */
 
-import { bytesText, conflictText, counted, durationText } from '@moldau/base';
+import { bytesText, conflictText, counted, durationText, listValue } from '@moldau/base';
 import { type Admin, type DeletedTopic, MoldauError, type TopicDescription, type TopicStorage } from '@moldau/client';
 import { topicDeletionProblem } from '@moldau/metadata';
 import { TIERING, UNDELETE_CONFIG } from '@moldau/settings';
-import { type Call, ifTold, unlessRejected } from './call.ts';
+import { type Call, unlessRejected } from './call.ts';
+import { queuesText } from './record-deletion.ts';
+import { type ConfigsByName, toldConfigs } from './told-configs.ts';
 
 const COPY_DISABLE = 'remote.log.copy.disable';
 const COPIES = 'Copies in restore points and forks stay until those are deleted';
@@ -37,11 +39,14 @@ export async function planTopicDeletion(
 ): Promise<TopicDeletionPlan> {
   const [problem] = described.flatMap(({ name }) => topicDeletionProblem(name) ?? []);
   if (problem !== undefined) throw new MoldauError(problem.code, problem.message);
-  const [topics, amount] = await Promise.all([fatesOf(admin, described, call), amountIn(admin, described, call)]);
+  const [configs, amount] = await Promise.all([configsOf(admin, described, call), amountIn(admin, described, call)]);
+  const topics = await fatesOf(admin, described, configs, call);
+  const queues = [...configs.values()].flatMap((each) => listValue(each.get('queue.groups') ?? ''));
+  const jobs = queues.length === 0 ? '' : `, and with them all unfinished jobs of ${queuesText(queues)}`;
   const namesOf = (some: readonly TopicFate[]): string => some.map(({ name }) => name).join(', ');
   return {
     topics,
-    loss: `this deletes ${namesOf(topics)} and all ${topics.length > 1 ? 'their' : 'its'} records (${amount})`,
+    loss: `this deletes ${namesOf(topics)} and all ${topics.length > 1 ? 'their' : 'its'} records (${amount})${jobs}`,
     undoing: [...Map.groupBy(topics, ({ text }) => text)].map(([text, some]) => `deleting ${namesOf(some)} ${text}`),
   };
 }
@@ -57,7 +62,8 @@ export async function deletePlannedTopics(
   call: Call,
 ): Promise<void> {
   const promised = planned.filter(({ keeps }) => keeps === 'all' || keeps === 'part');
-  for (const [index, { name, keeps, text }] of (await fatesOf(admin, promised, call)).entries()) {
+  const fates = await fatesOf(admin, promised, await configsOf(admin, promised, call), call);
+  for (const [index, { name, keeps, text }] of fates.entries()) {
     if (keeps === 'none' || (keeps === 'part' && promised[index]?.keeps === 'all'))
       throw new MoldauError('CONFLICT', conflictText(`topic ${name}`, `deleting it now ${text}`));
   }
@@ -72,17 +78,19 @@ export function purgeLossText(topics: readonly DeletedTopic[]): string {
   return `this gives up ${counted(topics.length, 'deleted topic')} (${names}; ${bytes}). It cannot be undone. The bucket frees the records within two days, unless restore points or forks have them`;
 }
 
+function configsOf(admin: Admin, topics: readonly { readonly name: string }[], call: Call): Promise<ConfigsByName> {
+  const names = topics.map(({ name }) => name);
+  return toldConfigs(admin, 'topic', names, call);
+}
+
 async function fatesOf(
   admin: Admin,
   topics: readonly Pick<TopicFate, 'name' | 'topicId'>[],
+  configs: ConfigsByName,
   call: Call,
 ): Promise<TopicFate[]> {
-  if (topics.length === 0) return [];
   const names = topics.map(({ name }) => name);
-  const targets = names.map((name) => ({ type: 'topic', name }) as const);
-  const described = await ifTold(admin.describeConfigs(targets, call));
-  const configs = new Map(described?.map(({ name, entries }) => [name, entries]));
-  const inForce = (topic: string, config: string) => configs.get(topic)?.find(({ name }) => name === config)?.value;
+  const inForce = (topic: string, config: string) => configs.get(topic)?.get(config);
   const tiered = names.filter((name) => inForce(name, TIERING) === 'true');
   // The configs list the time only if it is set. The storage always has it, but needs a right on the cluster and gRPC.
   const storage = tiered.length === 0 ? undefined : await unlessRejected(call, admin.describeStorage(tiered, call));

@@ -7,7 +7,7 @@ import { createAcls, partsOf } from '@moldau/client/parts';
 import { startGateway } from '@moldau/gateway';
 import { pinoLogger } from '@moldau/host';
 import { startCluster } from '@moldau/testing';
-import { afterAll, describe, expect, test } from 'vitest';
+import { afterAll, describe, expect, test, vi } from 'vitest';
 import { Collector, runCommand } from './run-command.ts';
 
 const stack = new AsyncDisposableStack();
@@ -187,6 +187,73 @@ describe('internal state', () => {
       expect((await moldau(`${line} -y`)).err).toContain('moldau queue delete reports');
     expect(await moldau('queue delete reports -y')).toMatchObject({ code: 0 });
     await expect.poll(() => moldau('topic delete reports -y'), PATIENT).toMatchObject({ code: 0 });
+  });
+
+  test('nobody joins the group of a sink or of a stream application, which would miss the records', async () => {
+    await cluster.createTopic('copied', { partitions: 1 });
+    await client.producer({ value }).send('copied', { value: 'x' });
+    for (const [group, metadata, advice] of [
+      ['connect-sink', 'moldau-connect', 'moldau connect offsets'],
+      ['counts', 'streamTimeMs=1', 'moldau streams reset counts'],
+    ] as const) {
+      await admin.alterGroupOffsets(group, [{ topic: 'copied', partition: 0, offset: 0n, metadata }]);
+      expect.soft((await moldau(`consume copied -g ${group} -n 1`)).err).toContain(advice);
+      const offsets = [{ topic_name: 'copied', partition_id: 0, offset: 1 }];
+      for (const [verb, more] of Object.entries({ 'poll?wait_ms=0': {}, ack: { offsets } })) {
+        const response = await fetch(`${gateway.url}/groups/${group}/consumers/one/${verb}`, {
+          method: 'POST',
+          headers: { 'content-type': 'application/json' },
+          body: JSON.stringify({ topics: ['copied'], ...more }),
+        });
+        expect.soft([response.status, await response.text()]).toEqual([400, expect.stringContaining(advice)]);
+      }
+      expect(await admin.listGroupOffsets(group)).toMatchObject([{ offset: 0n, metadata }]);
+    }
+    expect(await moldau('consume copied -g counts -n 1 --allow-internal')).toMatchObject({ code: 0 });
+  });
+
+  test('waiting jobs are not taken for dead letters', async () => {
+    await client.queue(defineQueue('waits', { value, partitions: 1 })).send('job');
+    await cluster.createTopic('aside', { partitions: 1 });
+    for (const line of ['resend waits --to aside --dry-run', 'discard waits -y'])
+      expect.soft((await moldau(`dead-letter ${line} --without-headers`)).err).toContain('moldau queue purge waits');
+    expect(await admin.listOffsets([{ topic: 'waits', partition: 0, at: 'earliest' }])).toMatchObject([{ offset: 0n }]);
+  });
+
+  test('a discard whose filter selects no letter fails, and an empty search is refused', async () => {
+    await cluster.createTopic('dlq.kept', { partitions: 1 });
+    await client.producer({ value }).send('dlq.kept', { value: 'x', headers: { '__dlq.errors.topic': 'kept' } });
+    const discard = (...more: string[]) => moldau('dead-letter discard dlq.kept -y', ...more);
+    expect.soft(await discard('-g', 'nobody')).toMatchObject({ code: 1, err: expect.stringContaining('no effect') });
+    expect(await discard('--search', '')).toMatchObject({ code: 2, err: expect.stringContaining('is empty') });
+  });
+
+  test('the owners of many topics cost as many requests as those of one', async () => {
+    const configs = { 'errors.deadletterqueue.group.enable': 'true' };
+    const names = ['dlq.a', 'dlq.b', 'dlq.c'];
+    await admin.createTopics(names.map((name) => ({ name, partitions: 1, configs })));
+    const requestsFor = async (topics: readonly string[]) => {
+      const spied = cluster.client({ logger });
+      const own = spied.admin();
+      vi.spyOn(spied, 'admin').mockReturnValue(own);
+      const spies = [vi.spyOn(own, 'describeConfigs'), vi.spyOn(own, 'describeQueues')];
+      const argv = ['-b', cluster.bootstrap.join(), 'topic', 'delete', ...topics, '--dry-run'];
+      expect(await runCommand(argv, {}, () => spied)).toMatchObject({ code: 0 });
+      return spies.map(({ mock }) => mock.calls.length);
+    };
+    expect(await requestsFor(names)).toEqual(await requestsFor(['dlq.a']));
+    // A missing topic hides no other.
+    await client.ensureQueue(defineQueue('hidden', { value, partitions: 1 }));
+    expect((await moldau('topic delete missing hidden --dry-run')).err).toContain('moldau queue delete hidden');
+  });
+
+  test('the plans for a topic of a user name the queues that lose their jobs', async () => {
+    await cluster.createTopic('bought', { partitions: 1, configs: { 'queue.groups': 'receipts' } });
+    await client.producer({ value }).send('bought', { value: 'job' });
+    for (const line of ['topic delete-records bought --before end', 'topic delete bought'])
+      expect.soft((await moldau(`${line} --dry-run`)).err).toMatch(/unfinished jobs.* queue receipts/);
+    const cut = await ask('POST', '/topics/bought/records:delete', { partitions: 'all', validate_only: true });
+    expect(cut.json.loss).toContain('queue receipts');
   });
 });
 

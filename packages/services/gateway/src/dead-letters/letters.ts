@@ -65,6 +65,8 @@ export class Letters {
   readonly skipped = new Map<string, number>();
   /** The topics of the letters that a reading has met, selected or not. */
   readonly origins = new Set<string>();
+  /** Number of the selected letters that the last reading has left out, because they were sent back or discarded before. */
+  settledCount = 0;
   readonly #client: Client;
   readonly #judge: Judge;
   /** The ranges whose letters are left out. */
@@ -90,6 +92,7 @@ export class Letters {
   /** @throws MoldauError */
   async *read(): AsyncIterable<LetterBatch> {
     this.skipped.clear();
+    this.settledCount = 0;
     let turnEndMs = performance.now() + TURN_MS;
     for (const place of this.selection.places.filter(({ start, end }) => start < end)) {
       const { topic, partition } = place;
@@ -129,8 +132,10 @@ export class Letters {
     for (const { start, end, judge, isDiscarded } of this.#leftOut.get(message.partition) ?? []) {
       const isInRange = message.offset >= start && message.offset < end;
       // No run has sent a letter without its record back.
-      if (isInRange && (isDiscarded || hasRecord(letter)) && (await judge(letter)) === true)
+      if (isInRange && (isDiscarded || hasRecord(letter)) && (await judge(letter)) === true) {
+        this.settledCount++;
         return this.#skip(`${isDiscarded ? 'discarded' : 'sent back'} before; --all includes them`);
+      }
     }
     return isLetter ? letter : this.#skip(NO_HEADERS);
   }

@@ -1,6 +1,7 @@
 import { z } from '@hono/zod-openapi';
 import { INT32_MAX } from '@moldau/base';
 import { partitionKey } from '@moldau/client';
+import { InternalQuery } from '../admin/owned-state.ts';
 import { type Route, route } from '../app/route.ts';
 import { Isolation, isolationOf, Page, pageParameters } from '../consume/page.ts';
 import { DecodedRecord, FormatQuery } from '../decode/shapes.ts';
@@ -60,7 +61,7 @@ export function groupRoutes(members: Members): Route[] {
         summary: 'Returns the records that the group has not acknowledged',
         description:
           'The first request joins the group. Each poll returns the same records until they are acknowledged.',
-        query: FormatQuery.extend(pageParameters(5_000)),
+        query: FormatQuery.extend({ ...pageParameters(5_000), ...InternalQuery.shape }),
         body: Subscribe,
         response: Polled,
       },
@@ -88,6 +89,7 @@ export function groupRoutes(members: Members): Route[] {
         path: `${PATH}/ack`,
         summary: 'Commits the offsets of handled records',
         description: 'The body is the `ack` of a poll. An offset never moves back, so the request can be repeated.',
+        query: InternalQuery,
         body: Ack,
       },
       async (request) => {

@@ -6,6 +6,7 @@
  * not have joins under that name, and takes the partitions over from the other gateway without a rebalance.
  */
 import { EventEmitter, once } from 'node:events';
+import { refuseJoiningOwned } from '@moldau/admin-plans';
 import { Semaphore } from '@moldau/base';
 import {
   type Client,
@@ -47,7 +48,7 @@ export class Member {
   #end: { readonly error: unknown } | undefined;
 
   /** @throws MoldauError INVALID_ARGUMENT */
-  constructor(client: Client, subscription: Subscription) {
+  constructor(client: Client, subscription: Subscription, mayJoinOwned: boolean) {
     const { group, name, topics, from, isolation } = subscription;
     const forget = (partitions: readonly PartitionName[]): void => {
       this.#held.forget(partitions);
@@ -71,7 +72,7 @@ export class Member {
       prefetchBytes: PREFETCH_BYTES,
       listener: { onAssigned: forget, onRevoked: forget, onLost: giveUp },
     });
-    this.#reading = this.#read(client)
+    this.#reading = this.#read(client, mayJoinOwned)
       .then(
         () => new MoldauError('CLOSED', 'the consumer was closed: poll again'),
         (error: unknown) => error,
@@ -111,9 +112,10 @@ export class Member {
   }
 
   /** Reads without end: the client gives up partitions only while a read waits. Full partitions are paused. */
-  async #read(client: Client): Promise<void> {
+  async #read(client: Client, mayJoinOwned: boolean): Promise<void> {
     // A member would wait for a missing topic without a word.
     await client.admin().describeTopics(this.subscription.topics);
+    if (!mayJoinOwned) await refuseJoiningOwned(client.admin(), this.subscription.group, { timeoutMs: JOIN_MS_MAX });
     await this.#consumer.start();
     this.#isJoined = true;
     this.#events.emit('change');

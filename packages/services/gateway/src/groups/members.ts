@@ -8,6 +8,8 @@ import { Member, type Subscription } from './member.ts';
 const MEMBERS_MAX = 256;
 const IDLE_MS_MAX = 60_000;
 
+type MemberScope = Scope & { readonly query: { readonly allow_internal?: boolean | undefined } };
+
 interface Entry {
   readonly member: Member;
   readonly caller: Caller;
@@ -33,7 +35,7 @@ export class Members {
    * Runs work with a consumer. If another gateway has taken it over, takes it back and repeats the work.
    * @throws HttpError, MoldauError
    */
-  async use<T>(scope: Scope, subscription: Subscription, work: (member: Member) => Promise<T>): Promise<T> {
+  async use<T>(scope: MemberScope, subscription: Subscription, work: (member: Member) => Promise<T>): Promise<T> {
     try {
       return await this.#use(scope, subscription, work);
     } catch (error) {
@@ -53,7 +55,7 @@ export class Members {
     await Promise.all(this.#leaving.values());
   }
 
-  async #use<T>(scope: Scope, subscription: Subscription, work: (member: Member) => Promise<T>): Promise<T> {
+  async #use<T>(scope: MemberScope, subscription: Subscription, work: (member: Member) => Promise<T>): Promise<T> {
     const key = keyOf(scope.caller, subscription);
     const known = this.#entries.get(key);
     const isSame =
@@ -80,11 +82,11 @@ export class Members {
     }
   }
 
-  #create(key: string, { caller, c }: Scope, subscription: Subscription): Entry {
+  #create(key: string, { caller, c, query }: MemberScope, subscription: Subscription): Entry {
     const life = new AbortController();
     this.slots.take(life.signal);
     try {
-      const member = new Member(caller.clientWithRoom(life.signal), subscription);
+      const member = new Member(caller.clientWithRoom(life.signal), subscription, query.allow_internal === true);
       const entry = { member, caller, life, logger: c.env.logger, requests: 0, idle: undefined };
       caller.hold(life.signal);
       this.#entries.set(key, entry);

@@ -1,4 +1,4 @@
-import { refuseOwned } from '@moldau/admin-plans';
+import { refuseAnyOwned } from '@moldau/admin-plans';
 import type { Context } from '../context.ts';
 import type { InternalOptions } from '../input/allow-internal.ts';
 
@@ -9,6 +9,5 @@ export async function checkNotOwned(
   names: readonly string[],
   { allowInternal = false }: InternalOptions,
 ): Promise<void> {
-  if (allowInternal) return;
-  for (const name of new Set(names)) await refuseOwned(await context.admin(), { type, name }, context.call);
+  if (!allowInternal) await refuseAnyOwned(await context.admin(), type, names, context.call);
 }

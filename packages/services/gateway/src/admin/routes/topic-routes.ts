@@ -259,7 +259,7 @@ async function deleteRecords(scope: AdminScope, name: string, body: DeleteRecord
   if (body.validate_only !== true) await admin.deleteRecords(deletions, call);
   return {
     topic_id: topic.topicId,
-    loss: recordLossText(deletions),
+    loss: recordLossText([topic], deletions),
     data: deletions.map(({ partition, before, records }) => ({
       partition_id: partition,
       earliest_offset: Number(before),

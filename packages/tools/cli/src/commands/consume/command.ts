@@ -1,6 +1,7 @@
 import { Option } from 'commander';
 import type { CliCommand } from '../../cli-command.ts';
 import { PREVIEWS } from '../../declarations.ts';
+import { allowInternal } from '../../input/allow-internal.ts';
 import { integer, integers, keyFormatOption } from '../../input/option-values.ts';
 import { READ_OFFSET_HELP } from '../../input/start-offset.ts';
 import { FORMAT_HELP } from '../../output/record-format.ts';
@@ -23,6 +24,7 @@ export function addConsume(program: CliCommand): void {
     .option('--until-end', 'read up to the current end, then stop; with -g, use -n instead')
     .option('-f, --format <format>', FORMAT_HELP)
     .option('-g, --group <group>', 'join this group: start at its committed offsets, commit printed records')
+    .addOption(allowInternal())
     .option('--rack <zone>', 'read from an in-sync replica in this zone, if the cluster allows it')
     .addOption(
       new Option('--isolation <level>', 'read-committed: skip records of open and aborted transactions')

@@ -1,3 +1,4 @@
+import { refuseJoiningOwned } from '@moldau/admin-plans';
 import type { OffsetReset } from '@moldau/client';
 import { EXIT, usageError } from '../../cli-error.ts';
 import type { Context } from '../../context.ts';
@@ -20,7 +21,9 @@ export async function consumeAsMember(
   const autoOffsetReset = resetOf(options);
   const { signal } = context.call;
   // Reject an unknown topic at once, as without a group. The consumer would wait for it.
-  await (await context.admin()).describeTopics(topics, context.call);
+  const admin = await context.admin();
+  await admin.describeTopics(topics, context.call);
+  if (options.allowInternal !== true) await refuseJoiningOwned(admin, group, context.call);
   const client = await context.client();
   const printer = recordPrinter(context, format);
   let interrupted = false;

@@ -1,6 +1,7 @@
 import type { Isolation } from '@moldau/client';
 import { usageError } from '../../cli-error.ts';
 import type { Context } from '../../context.ts';
+import type { InternalOptions } from '../../input/allow-internal.ts';
 import { type KeyOptions, keyOfOptions } from '../../input/key.ts';
 import { parseStartOffset } from '../../input/start-offset.ts';
 import { placesToRead } from '../../partitions/record-places.ts';
@@ -9,7 +10,7 @@ import { consumeKey } from './consume-key.ts';
 import { printPlaces } from './print-places.ts';
 import { recordPrinter } from './record-printer.ts';
 
-export interface ConsumeOptions extends KeyOptions {
+export interface ConsumeOptions extends KeyOptions, InternalOptions {
   readonly after?: string;
   readonly last?: boolean;
   readonly offset: string;

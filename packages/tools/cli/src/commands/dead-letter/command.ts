@@ -1,6 +1,7 @@
 import { Option } from 'commander';
 import type { CliCommand } from '../../cli-command.ts';
 import { PREVIEWS, READS } from '../../declarations.ts';
+import { allowInternal } from '../../input/allow-internal.ts';
 import { integers } from '../../input/option-values.ts';
 import { READ_OFFSET_HELP } from '../../input/start-offset.ts';
 
@@ -31,10 +32,11 @@ export function addDeadLetter(program: CliCommand): void {
     READS,
     async (context, topic: string, options) => (await import('./list.ts')).listLetters(context, topic, options),
   );
-  verb('discard <topic>', 'delete letters, so that their records are never handled; shows them, then asks').runs(
-    PREVIEWS,
-    async (context, topic: string, options) => (await import('./discard.ts')).discardLetters(context, topic, options),
-  );
+  verb('discard <topic>', 'delete letters, so that their records are never handled; shows them, then asks')
+    .addOption(allowInternal())
+    .runs(PREVIEWS, async (context, topic: string, options) =>
+      (await import('./discard.ts')).discardLetters(context, topic, options),
+    );
   verb('resend <topic>', 'send letters back to the groups that have failed, and delete them; shows them, then asks')
     .option('--to <topic>', 'send them to this topic, also if other groups get them there')
     .option('--to-group <group>', 'send them to this group instead of the one that has failed')
@@ -44,6 +46,7 @@ export function addDeadLetter(program: CliCommand): void {
         'send',
       ]),
     )
+    .addOption(allowInternal())
     .runs(PREVIEWS, async (context, topic: string, options) =>
       (await import('./resend.ts')).resendLetters(context, topic, options),
     );

@@ -1,3 +1,4 @@
+import { refuseOwnedAsLetters } from '@moldau/admin-plans';
 import { counted, present, topicConflict } from '@moldau/base';
 import { MoldauError } from '@moldau/client';
 import {
@@ -10,11 +11,12 @@ import {
 } from '@moldau/gateway';
 import { EXIT, explain, usageError } from '../../cli-error.ts';
 import type { Context } from '../../context.ts';
+import type { InternalOptions } from '../../input/allow-internal.ts';
 import { parseStartOffset } from '../../input/start-offset.ts';
 import { placesToRead } from '../../partitions/record-places.ts';
 import { rejectQueueName } from './queue-name.ts';
 
-export interface LetterOptions extends Omit<LetterFilter, 'withoutHeaders'> {
+export interface LetterOptions extends Omit<LetterFilter, 'withoutHeaders'>, InternalOptions {
   readonly withoutHeaders?: boolean | undefined;
   readonly offset: string;
   readonly partitions?: readonly number[];
@@ -33,6 +35,8 @@ export async function findLetters(
   options: LetterOptions,
 ): Promise<{ readonly found: Letters; readonly topicId: string }> {
   const { group, search, filter, all, withoutHeaders = topic.startsWith(LETTER_TOPIC_PREFIX) } = options;
+  for (const [name, text] of Object.entries({ group, search, filter }))
+    if (text === '') throw usageError(`--${name} is empty`, 'to select all letters, leave it out');
   // A record without headers has no group.
   const chosen: LetterFilter = {
     group,
@@ -57,6 +61,11 @@ export async function findLetters(
   } catch (error) {
     throw error instanceof FilterFailure ? usageError(error.message) : error;
   }
+}
+
+/** @throws MoldauError POLICY_VIOLATION if the records are waiting jobs or other state, and the options do not allow that */
+export async function checkOnlyLetters(context: Context, topic: string, options: InternalOptions): Promise<void> {
+  if (options.allowInternal !== true) await refuseOwnedAsLetters(await context.admin(), topic, context.call);
 }
 
 /** In a topic that was created again, the offsets that were shown have other letters. @throws MoldauError CONFLICT */

@@ -21,6 +21,7 @@ import type { Context } from '../../context.ts';
 import type { Column } from '../../output/table.ts';
 import { timeText } from '../../output/time-text.ts';
 import {
+  checkOnlyLetters,
   checkSameTopic,
   clearLetters,
   findLetters,
@@ -77,6 +78,7 @@ export async function resendLetters(context: Context, topic: string, options: Re
   );
   const { piles, emptyCount, targets } = await preview(context, found, options);
   if (found.origins.size === 0) await rejectQueueName(context, topic);
+  else await checkOnlyLetters(context, topic, options);
   const client = await context.client();
   // A missing topic shows before anything is sent.
   const described = targets.size === 0 ? [] : await client.admin().describeTopics([...targets.keys()], context.call);

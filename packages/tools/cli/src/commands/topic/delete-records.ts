@@ -1,5 +1,10 @@
-import { firstRecords, type RecordPlace, recordLossText, topicsForRecordDeletion } from '@moldau/admin-plans';
-import type { TopicDescription } from '@moldau/client';
+import {
+  firstRecords,
+  type RecordPlace,
+  recordLossText,
+  type TopicWithQueues,
+  topicsForRecordDeletion,
+} from '@moldau/admin-plans';
 import { usageError } from '../../cli-error.ts';
 import type { Context } from '../../context.ts';
 import type { InternalOptions } from '../../input/allow-internal.ts';
@@ -56,7 +61,7 @@ export async function deleteRecords(
   const items = await deletionsOf(context, places);
   const code = await context.show({ kind: 'RecordDeletionList', items, columns: DELETION });
   const going = items.filter(({ records }) => records > 0n);
-  const loss = recordLossText(going, periodOf(going));
+  const loss = recordLossText(topics, going, periodOf(going));
   if (going.length === 0) {
     context.note(loss);
     return code;
@@ -79,7 +84,7 @@ async function wantedPlaces(
   context: Context,
   name: string | undefined,
   { before, partitions, file }: DeleteRecordsOptions,
-): Promise<{ readonly topics: readonly TopicDescription[]; readonly places: readonly Place[] }> {
+): Promise<{ readonly topics: readonly TopicWithQueues[]; readonly places: readonly Place[] }> {
   const describe = async (names: readonly string[]) =>
     topicsForRecordDeletion(await context.client(), names, context.call);
   if (file === undefined && name !== undefined && before !== undefined) {
