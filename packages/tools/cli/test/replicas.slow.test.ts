@@ -167,8 +167,18 @@ test('replica repair: a pause of writes needs its flag, and a second run finishe
     code: 4,
     items: [{ unknown: [{ brokerId: 2, isCopying: true }] }],
   });
+  // The copy goes on only when the command waits for it. Otherwise it could end before the command has asked.
+  const { repairReplica } = admin;
+  const isWaiting = Promise.withResolvers<void>();
+  using spy = vi.spyOn(Object.getPrototypeOf(admin) as typeof admin, 'repairReplica');
+  spy.mockImplementation(function (this: typeof admin, wanted, options) {
+    return repairReplica.call(this, wanted, { ...options, onProgress: () => isWaiting.resolve() });
+  });
+  const running = answer('repair strict/0 --from 1');
+  await Promise.race([isWaiting.promise, running]);
   await throttle('4000000');
-  expect(await answer('repair strict/0 --from 1')).toMatchObject({ code: 0, items: [{ result: 'same' }] });
+  const second = await running;
+  expect(second, JSON.stringify(second)).toMatchObject({ code: 0, items: [{ result: 'same' }] });
 });
 
 test('replica repair: the topics of coordinators and queues are copied anew, and keep working', async () => {
