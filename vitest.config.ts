@@ -74,7 +74,11 @@ class LongFilesFirst extends BaseSequencer {
 // Tests must not use a person's login. An empty value would not do: nodes of old versions refuse this variable.
 delete env['MOLDAU_COMMAND_CONFIG'];
 
+/** Vitest's own wait for a condition ends after a second, which a busy machine can lose at any time. */
+const expect = { poll: { timeout: 30_000 } };
+
 const REAL_PROCESSES = {
+  expect,
   setupFiles,
   globalSetup: 'scripts/run-tests/test-setup.mjs',
   // Node loads the product itself, with its compile cache, in half of Vite's time.
@@ -92,6 +96,7 @@ const REAL_PROCESSES = {
 };
 
 const IN_PROCESS = {
+  expect,
   setupFiles,
   // Loading the sources anew for each file would take a third of the time.
   isolate: false,

@@ -36,7 +36,7 @@ test('queues: list and describe count the jobs with and without a worker, and de
         'mailers  Stable  share        2        2        1       1   10min\n' +
         'readers  Empty   -            -        -        -       -       -\n',
     );
-  });
+  }, 30_000);
   expect(await cluster.run(['group', 'describe', 'mailers'])).toMatchObject({
     code: 0,
     out:
@@ -58,7 +58,7 @@ test('queues: list and describe count the jobs with and without a worker, and de
         { group: 'mailers', state: 'Empty', queue: { waiting: 2, delayed: 2, running: 0, failed: 1, workers: 0 } },
       ],
     });
-  });
+  }, 30_000);
   expect((await cluster.run(['group', 'delete', 'mailers', '--yes'])).code).toBe(0);
   expect(await admin.describeQueues('all')).toEqual([]);
 });

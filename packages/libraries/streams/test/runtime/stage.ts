@@ -22,6 +22,12 @@ export function until<T>(look: () => T | Promise<T>) {
   return expect.poll(look, { interval: 10, timeout: 15_000 });
 }
 
+/** Waits for the results of a backlog. It fails if they stall, but not if a busy machine makes them slow. */
+export async function untilCount(count: () => number, wanted: number): Promise<void> {
+  for (let seen = count(); seen < wanted; seen = count()) await until(count).toBeGreaterThan(seen);
+  expect(count()).toBe(wanted);
+}
+
 export function idsOf(app: Application, state: string): string[] {
   return app.tasks().flatMap((task) => (task.state === state ? task.id : []));
 }

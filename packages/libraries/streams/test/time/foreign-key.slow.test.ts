@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { type Builder, type Stream, streams, string, type Table, TestDriver, topic } from '../../src/index.ts';
-import { metric, stage, until } from '../runtime/stage.ts';
+import { metric, stage, until, untilCount } from '../runtime/stage.ts';
 import { drawing } from './cases.ts';
 
 const BASE_MS = Date.now() - 5 * 86_400_000;
@@ -97,7 +97,7 @@ describe('a stream joins the results of a foreign-key join', () => {
     await until(() => metric(first, 'processed_records_total')).toBeGreaterThan(0);
     await first.close();
     await on.run(builderOf(join));
-    await until(() => on.values().length).toBe(expected.length);
+    await untilCount(() => on.values().length, expected.length);
     expect(on.values()).toEqual(expected.sort());
   });
 
@@ -132,7 +132,7 @@ describe('a stream joins the results of a foreign-key join', () => {
     await on.producer.flush();
     const owners = (it: Inputs): Rows => copyOf(it.accounts, 'owners');
     await on.run(builderOf((it) => joining({ ...it, accounts: copyOf(it.accounts, 'owned'), users: owners(it) })));
-    await until(() => on.values().length).toBe(expected.length);
+    await untilCount(() => on.values().length, expected.length);
     expect(on.values()).toEqual(expected.sort());
   });
 
@@ -183,7 +183,7 @@ describe('a stream joins a table that is computed from a topic of its own task',
     const on = await prepared();
     await Promise.all(RECORDS.map((record) => on.producer.send(ORDERS.name, record)));
     await on.run(builderOf(join));
-    await until(() => on.values().length).toBe(EXPECTED.length);
+    await untilCount(() => on.values().length, EXPECTED.length);
     expect(on.values()).toEqual(EXPECTED);
   });
 
@@ -196,7 +196,7 @@ describe('a stream joins a table that is computed from a topic of its own task',
         withCount(orders, regrouped(users.toStream().mapValues(String))).joinTable(users, String),
       ),
     );
-    await until(() => on.values().length).toBe(EXPECTED.length);
+    await untilCount(() => on.values().length, EXPECTED.length);
     expect(on.values()).toEqual(EXPECTED);
   });
 

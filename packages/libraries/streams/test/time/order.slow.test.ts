@@ -2,7 +2,7 @@ import { present } from '@moldau/base';
 import { describe, expect, test } from 'vitest';
 import { type Builder, describeApplication, planReset, streams, string, type Table, topic } from '../../src/index.ts';
 import { pair } from '../dsl/scenario.ts';
-import { metric, stage, until, WORDS } from '../runtime/stage.ts';
+import { metric, stage, until, untilCount, WORDS } from '../runtime/stage.ts';
 
 const BASE_MS = Date.now() - 7_200_000;
 const PRICES = topic('other', string(), string());
@@ -76,7 +76,7 @@ describe('order behind a repartition', () => {
       .leftJoinTable(prices, (seen, billed) => (seen === billed ? 'right' : pair(seen, billed)))
       .to(OUT);
     await on.run(builder, { guarantee });
-    await until(() => on.results.length).toBe(count);
+    await untilCount(() => on.results.length, count);
     expect(on.values().filter((value) => value !== 'right')).toEqual([]);
     expect(on.results.flatMap(({ headers }) => headers)).toEqual([]);
   });
@@ -93,7 +93,7 @@ describe('order behind a repartition', () => {
     await on.run(following(), { client: on.connect() });
     await app.caughtUp();
     for (let index = 600; index < 660; index++) await send(index);
-    await until(() => on.results.length).toBe(660);
+    await untilCount(() => on.results.length, 660);
     expect(on.values()).toEqual(chain(660));
   });
 

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { streams, string, topic, tumbling } from '../../src/index.ts';
-import { COUNTS, metric, stage, until, WORDS } from '../runtime/stage.ts';
+import { COUNTS, metric, stage, until, untilCount, WORDS } from '../runtime/stage.ts';
 
 const HOUR_S = 3_600;
 const BASE_MS = Date.now() - 48 * HOUR_S * 1_000;
@@ -31,7 +31,7 @@ async function misplaced(input: readonly Sent[]): Promise<number> {
     .reduce((_, value) => value)
     .to(OUT);
   await on.run(builder);
-  await until(() => results.length).toBe(input.length + twins.length);
+  await untilCount(() => results.length, input.length + twins.length);
   const times = results.flatMap(({ value }) => (value === 'odd' ? [] : Number(value)));
   let [count, latestS] = [0, 0];
   for (const atS of times) {

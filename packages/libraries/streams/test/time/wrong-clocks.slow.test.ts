@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { streams, string, topic, tumbling } from '../../src/index.ts';
-import { COUNTS, metric, stage, until, WORDS } from '../runtime/stage.ts';
+import { COUNTS, metric, stage, until, untilCount, WORDS } from '../runtime/stage.ts';
 
 const MINUTE_MS = 60_000;
 const OTHER = topic('other', string(), string());
@@ -74,7 +74,7 @@ describe('wrong clocks on a cluster', () => {
       .join(builder.stream(OTHER), () => 1n, { within: '1s', name: 'pairs' })
       .to(COUNTS);
     const app = await on.run(builder);
-    await until(() => on.counts.length).toBe(3_000);
+    await untilCount(() => on.counts.length, 3_000);
     expect(metric(app, 'dropped_records_total')).toBe(0);
   });
 });
