@@ -79,6 +79,8 @@ export interface LogDirectoryConfig {
    * its size plus 512 bytes. Default 32 MiB.
    */
   readonly tailBytesMax: number;
+  /** Readers of the segments share their reads if these lie within so many read bytes of each other. Default 64 MiB. */
+  readonly sharedReadBytesMax: number;
   /**
    * A flush writes the waiting batches of one log directly to its segment, not to the journal, when they have at least
    * this size. Default 48 KiB: slightly less than a full batch of 64 KiB.
@@ -145,6 +147,7 @@ export interface LogDirectoryConfig {
 
 export const LOG_DIRECTORY_CONFIG_DEFAULT: LogDirectoryConfig = {
   tailBytesMax: 32 * MIB,
+  sharedReadBytesMax: 64 * MIB,
   directBytesMin: 48 * 1024,
   backlogBytesMin: 192 * 1024,
   usesDirectIo: true,

@@ -31,6 +31,7 @@ export const PATH = '/data';
 export const SMALL: LogDirectoryConfig = {
   ...LOG_DIRECTORY_CONFIG_DEFAULT,
   tailBytesMax: 8_000,
+  sharedReadBytesMax: 4_000,
   checkpointBytes: 3_000,
   directIoBytesMin: 150,
   freeBytesMin: 1_000,

@@ -17,6 +17,7 @@ import type { LogDirectoryConfig } from '../log-config.ts';
 import type { HostedLog, ObservedLog } from '../partition/hosted-log.ts';
 import type { AppendFrame, DirectIoRules, LogHost, Rejection } from '../partition/log-host.ts';
 import type { PartitionLog } from '../partition/partition-log.ts';
+import { SharedReads } from '../partition/shared-reads.ts';
 import { CHUNK_OVERHEAD_BYTES } from '../partition/tail.ts';
 import type { Chunk } from '../segment/chunk.ts';
 import { OpenSegments } from '../segment/open-segments.ts';
@@ -105,6 +106,7 @@ export class DirectoryCore implements LogHost {
   readonly ageClock: AgeClock;
   readonly openSegments: OpenSegments;
   readonly tails: TailCache;
+  readonly sharedReads: SharedReads;
   readonly space: FreeSpace;
   readonly census: LogCensus;
   readonly directIo: DirectIoRules | undefined;
@@ -165,6 +167,7 @@ export class DirectoryCore implements LogHost {
     this.ageClock = new AgeClock(ports.clock);
     this.openSegments = new OpenSegments(ports.disk, ports.checksum, options.config.openSegmentsMax);
     this.tails = new TailCache(options.config.tailBytesMax);
+    this.sharedReads = new SharedReads(ports.timers, options.config.sharedReadBytesMax);
     this.space = new FreeSpace(ports, options.path, options.config.freeBytesMin, (error) => this.fail(error));
     this.census = new LogCensus(ports.timers);
     const { directIoBytesMin: busyBytesMin, checkpointMs } = options.config;
@@ -236,6 +239,7 @@ export class DirectoryCore implements LogHost {
   async closeFiles(): Promise<void> {
     this.#areFilesClosed = true;
     this.census.close();
+    this.sharedReads.close();
     await this.#segmentWrites.runningEnded();
     await this.openSegments.closeAll();
     await this.#journal?.abandon();

@@ -4,6 +4,7 @@ import type { LinkedWrite } from '../journal/frame-log.ts';
 import type { JournalFrame, PartitionFrame } from '../journal/partition-frames.ts';
 import type { Chunk } from '../segment/chunk.ts';
 import type { HostedLog } from './hosted-log.ts';
+import type { SharedReads } from './shared-reads.ts';
 
 export type AppendFrame = Extract<PartitionFrame, { readonly kind: 'append' }>;
 
@@ -50,6 +51,7 @@ export interface LogHost {
    * end.
    */
   readonly reads: Set<Promise<unknown>>;
+  readonly sharedReads: SharedReads;
   /** Returns why appends are rejected now: {@link ended}, or the disk is full or too slow. */
   rejection(): Rejection | undefined;
   /** Returns why logs can no longer change: the directory is closing, or its disk has failed. */

@@ -72,6 +72,7 @@ import {
   type SegmentBatches,
   type SegmentDamage,
 } from './segment-reads.ts';
+import type { SharedLog } from './shared-reads.ts';
 import { type ReadLimits, Tail } from './tail.ts';
 import type { FoundByTimestamp } from './timestamps.ts';
 import { type AwaitedTrim, awaitedTrim, trimPlan } from './trim.ts';
@@ -87,7 +88,7 @@ const KEEP_ALL: LogBounds = { evictableEnd: 0, cleanableEnd: 0 };
  * directly to the last segment. The {@link LogWriter} later copies the journal's appends to the segments, or to the
  * shared file of small logs while they are few. A {@link LogCheck} verifies and repairs the files.
  */
-export class ReplicaLog implements PartitionLog, HostedLog, WrittenLog, CheckedLog {
+export class ReplicaLog implements PartitionLog, HostedLog, WrittenLog, CheckedLog, SharedLog {
   name: ReplicaName;
   readonly writer: LogWriter;
   /** `number`, `directory`, `#host` and `#segments` change when the log moves to another data directory. */
@@ -970,6 +971,10 @@ export class ReplicaLog implements PartitionLog, HostedLog, WrittenLog, CheckedL
     return this.#epochs.entries;
   }
 
+  get contentVersion(): number {
+    return this.#generation + this.#replacedCount;
+  }
+
   async readSegments(from: Offset, limits: ReadLimits): Promise<SegmentBatches> {
     for (;;) {
       const generation = this.#generation;
@@ -1125,7 +1130,7 @@ export class ReplicaLog implements PartitionLog, HostedLog, WrittenLog, CheckedL
 
   async #readWithAborted(from: Offset, limits: ReadLimits): Promise<ReadResult> {
     for (;;) {
-      const [generation, segments] = [this.#generation, this.#replacedCount];
+      const { contentVersion } = this;
       const result = await this.#readOn(from, limits);
       const { startOffset } = this.#aborts;
       const recent = this.#recentAborts(from, result);
@@ -1134,8 +1139,7 @@ export class ReplicaLog implements PartitionLog, HostedLog, WrittenLog, CheckedL
       const isWhole = await this.#orFail(this.#segments.addAborted(range, startOffset, found));
       // Read again if the segments were changed meanwhile. A compaction may have removed the abort markers of the
       // records that were already read.
-      if (isWhole && generation === this.#generation && segments === this.#replacedCount)
-        return { ...result, aborted: [...found, ...recent] };
+      if (isWhole && contentVersion === this.contentVersion) return { ...result, aborted: [...found, ...recent] };
       result.release();
       this.#checkRange(from);
     }
@@ -1145,9 +1149,9 @@ export class ReplicaLog implements PartitionLog, HostedLog, WrittenLog, CheckedL
   async #readOn(from: Offset, limits: ReadLimits): Promise<ReadResult> {
     for (;;) {
       const writtenEnd = this.#at.written;
-      const result = await this.readSegments(from, limits);
-      if (!result.isAtEnd) return result;
+      const result = await this.#host.sharedReads.read(this, from, limits);
       this.#checkRange(from);
+      if (!result.isAtEnd) return result;
       const found = this.#tail.read(from, limits);
       // A checkpoint may have moved the next batch from memory to the segments during the read. Then read again.
       const isMoved = this.#at.written > writtenEnd && this.memoryStart > writtenEnd;

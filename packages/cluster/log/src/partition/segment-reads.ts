@@ -40,7 +40,7 @@ export type SegmentRead = SegmentBatches | SegmentsChanged | SegmentDamage;
  */
 const INDEX_SLACK_BYTES = 64 * 1024;
 /** Maximum size of one read. Its checksums take less than 1 ms, and each running read holds this much memory. */
-const READ_BYTES_MAX = 4 * 1024 * 1024;
+export const READ_BYTES_MAX: number = 4 * 1024 * 1024;
 const EPOCH_FAULT = 'the epoch of a batch is wrong';
 
 /** The parts of a log that a read of its segments needs. */

@@ -108,6 +108,7 @@ export function bootBroker(
     controlledShutdownMs: 3_000,
     log: {
       tailBytesMax: options.segmentBytes,
+      sharedReadBytesMax: options.segmentBytes,
       // In half of the seeds, most appends go straight to their segments.
       ...(options.segmentBytes % 2 === 0 && { directBytesMin: 200 }),
       backlogBytesMin: 800,
