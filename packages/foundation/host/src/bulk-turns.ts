@@ -53,6 +53,6 @@ export class BulkTurns {
 }
 
 /** A reader of history wants all that it can get. */
-export const downloadTurns: BulkTurns = new BulkTurns(128 * 1024);
+export const downloadTurns: BulkTurns = new BulkTurns(256 * 1024);
 /** Uploads must keep up with what producers bring in a turn. */
 export const uploadTurns: BulkTurns = new BulkTurns(4 * 1024 * 1024);

@@ -10,14 +10,14 @@
 import type { Ports, Timer } from '@moldau/base';
 
 const TICK_MS = 5;
-/** A tick is late if it is delayed by more than this. A timer of an idle process is delayed by up to 2 ms. */
-const LATE_MS = 3;
+/** A tick is late if it is delayed by more than this. Up to it, producers wait about as long as beside a reader of the disk. */
+const LATE_MS = 5;
 /** The lowest rate, 16 MB/s. Consumers also get as many bytes as producers append, so they always catch up. */
 const BYTES_PER_MS_MIN = 16_000;
 /** The highest rate, 1 GB/s, is more than one event loop can serve. */
 const BYTES_PER_MS_MAX = 1_000_000;
-/** With these two, the rate settles near 100 MB/s if one tick in a hundred is late. */
-const STEP_BYTES_PER_MS = 250;
+/** With these two, the rate settles near 400 MB/s if one tick in a hundred is late. */
+const STEP_BYTES_PER_MS = 1_000;
 const LATE_FACTOR = 0.75;
 /** Downloads have no limit when the broker has appended nothing for this long. */
 const QUIET_MS = 100;

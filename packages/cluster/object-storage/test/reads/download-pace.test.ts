@@ -53,6 +53,11 @@ test('download pace: the rate rises while timers are punctual, and falls when th
   expect(fallen).toBeCloseTo(16, -1);
 });
 
+test('download pace: delays that producers hardly notice do not slow consumers', async () => {
+  const [rate] = await ratesUnder({ led: 100, lateMs: 3.5 });
+  expect(rate).toBeGreaterThan(200);
+});
+
 test('download pace: consumers stay faster than producers on an overloaded broker', async () => {
   const [rate] = await ratesUnder({ led: 200_000, lateMs: 50 });
   expect(rate).toBeGreaterThan(200);
