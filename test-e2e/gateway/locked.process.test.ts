@@ -135,6 +135,25 @@ describe('gateway on a locked cluster', () => {
     expect(revoked.text).not.toContain('too late');
   });
 
+  test("a read is shared with no other login, and all its streams end with their caller's right", async () => {
+    const acl = { principal: 'User:hal', operation: 'read', resourceType: 'topic', resourceName: 'orders' } as const;
+    const hal = { authorization: `Bearer ${provider.token('hal', true)}` };
+    await admin.admin().createAcls([acl]);
+    await until('the ACL applies', async () => (await api.get(READ, hal)).status === 200);
+    const [kept, ...revoked] = [api.listen(READ, as('ann')), api.listen(READ, hal), api.listen(READ, hal)];
+    await api.post(WRITE, { value: 'in time' }, as('ann'));
+    await until('all have the record', () => [kept, ...revoked].every(({ text }) => text.includes('in time')));
+    await admin.admin().deleteAcls([acl]);
+    await until('a page is refused', async () => (await api.get(`${READ}?offset=0`, hal)).status === 403);
+    await api.post(WRITE, { value: 'withheld' }, as('ann'));
+    await until('two have ended', () => revoked.every(({ isOver }) => isOver) && kept.text.includes('withheld'));
+    for (const { text } of revoked) {
+      expect(text).toContain('TOPIC_AUTHORIZATION_FAILED');
+      expect(text).not.toContain('withheld');
+    }
+    kept.close();
+  });
+
   test('a changed password ends its streams, also on the open connections of the Kafka protocol', async () => {
     const bootstrap = cluster.local.kafkaBootstrap.map((address) => `kafka://${address}`);
     const gateway = await another({

@@ -9,8 +9,10 @@ import { Registries } from './app/registries.ts';
 import { rejectionOf } from './app/rejection.ts';
 import type { Input, Route, RouteDefinition } from './app/route.ts';
 import { OPENAPI } from './app/service-definitions.ts';
+import { SharedEvents } from './app/shared-events.ts';
 import { Slots } from './app/slots.ts';
 import { consumeRoutes } from './consume/consume-routes.ts';
+import { SharedReads } from './consume/shared-reads.ts';
 import { Masking, type MaskRule } from './decode/masking.ts';
 import { groupRoutes } from './groups/group-routes.ts';
 import { Members } from './groups/members.ts';
@@ -63,15 +65,19 @@ export interface GatewayApp {
   close(): Promise<void>;
 }
 
-/** Open readers. Each has a consumer, or up to 100,000 responses. */
-const READERS_MAX = 2_000;
+/** Consumers of partitions. A request for a page has its own, and streams share them. */
+const READS_MAX = 2_000;
+/** Streams of partitions and tables. They leave some of the server's connections to other requests. */
+const STREAMS_MAX = 8_000;
 const UPLOADS_MAX = 256;
 
 /** Returns the routes of the gateway. @throws RegistryError for a wrong URL */
 export function gatewayApp(options: GatewayAppOptions): GatewayApp {
   const { callerOf, around = (_call, run) => run(), version = 'unknown' } = options;
   const registries = new Registries(options.registry, new Masking(options.masks));
-  const readers = new Slots(READERS_MAX, 'open reads');
+  const consumers = new Slots(READS_MAX, 'open reads');
+  const streams = new Slots(STREAMS_MAX, 'open streams of events');
+  const events = new SharedEvents();
   const uploads = new Slots(UPLOADS_MAX, 'open streams of records');
   const members = new Members(options.consumerIdleMs);
   const idempotency = new Idempotency(options.keyHome);
@@ -79,9 +85,9 @@ export function gatewayApp(options: GatewayAppOptions): GatewayApp {
   const tables = new SharedTables();
   const routes: readonly Route[] = [
     ...produceRoutes({ idempotency, uploads, v3Encoding: options.v3Encoding }),
-    ...consumeRoutes(readers),
+    ...consumeRoutes({ consumers, streams, events, reads: new SharedReads(consumers) }),
     ...keyRoutes(),
-    tableRoute(tables, readers),
+    tableRoute({ tables, streams, events }),
     scanRoute(scans),
     sampleRoute(),
     ...groupRoutes(members),
@@ -109,7 +115,8 @@ export function gatewayApp(options: GatewayAppOptions): GatewayApp {
     app,
     *samples() {
       yield* scans.samples();
-      yield gauge('moldau_gateway_reads', 'Open reads of partitions: long polls and streams.', readers.used);
+      yield gauge('moldau_gateway_reads', 'Open reads of partitions. Streams share them.', consumers.used);
+      yield gauge('moldau_gateway_streams', 'Open streams of partitions and tables.', streams.used);
       yield gauge('moldau_gateway_tables', 'Tables in memory, which streams share.', tables.slots.used);
       yield gauge('moldau_gateway_uploads', 'Open streams of records to write.', uploads.used);
       yield gauge('moldau_gateway_consumers', 'Members of groups.', members.slots.used);

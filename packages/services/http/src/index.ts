@@ -23,4 +23,4 @@ export { checkListen, type ListenOptions, type ServerTls } from './server/listen
 export { reportFailure } from './server/report-failure.ts';
 export { type HttpServer, type ServeOptions, serveHttp } from './server/serve-http.ts';
 export { acceptsGzip } from './server/write-response.ts';
-export { eventStream, type ServerEvent, textStream } from './streams.ts';
+export { encodeEvents, eventStream, type ServerEvent, textStream } from './streams.ts';

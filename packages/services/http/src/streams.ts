@@ -29,18 +29,20 @@ export const UNBUFFERED = 'x-accel-buffering';
 
 /**
  * Answers with server-sent events. The source must end when its signal aborts: the client has left, or the server
- * stops. If it throws, the last event is `failure` with the body of the error. A list is sent in one write.
+ * stops. If it throws, the last event is `failure` with the body of the error. A list is sent in one write, and
+ * bytes are those of {@link encodeEvents}.
  */
 export function eventStream(
   c: HttpContext,
-  source: (signal: AbortSignal) => AsyncIterable<ServerEvent | readonly ServerEvent[]>,
+  source: (signal: AbortSignal) => AsyncIterable<ServerEvent | readonly ServerEvent[] | Uint8Array>,
 ): Response {
   const { interrupted, logger } = c.env;
-  async function* texts(): AsyncGenerator<string> {
+  async function* texts(): AsyncGenerator<string | Uint8Array> {
     // Some clients report the stream as open only after its first bytes.
     yield 'retry: 1000\n\n';
     try {
-      for await (const events of source(interrupted)) yield [events].flat().map(eventText).join('');
+      for await (const events of source(interrupted))
+        yield events instanceof Uint8Array ? events : encodeEvents([events].flat());
     } catch (error) {
       if (!interrupted.aborted) yield eventText({ event: 'failure', data: errorBody(reportFailure(error, logger)) });
     }
@@ -48,9 +50,14 @@ export function eventStream(
   return textStream(texts(), { type: 'text/event-stream', heartbeat: ':\n\n' });
 }
 
+/** Returns events as they are sent, so that many streams can share them. */
+export function encodeEvents(events: readonly ServerEvent[]): Uint8Array {
+  return Buffer.from(events.map(eventText).join(''));
+}
+
 /** Answers with the texts of a source. If the source throws, the connection is cut, which the client notices. */
 export function textStream(
-  source: AsyncIterable<string>,
+  source: AsyncIterable<string | Uint8Array>,
   { type, heartbeat }: { readonly type: string; readonly heartbeat?: string },
 ): Response {
   const parts = source[Symbol.asyncIterator]();
@@ -69,7 +76,7 @@ export function textStream(
         const part = await parts.next().finally(() => clearInterval(timer));
         if (isCancelled) return;
         if (part.done) controller.close();
-        else controller.enqueue(Buffer.from(part.value));
+        else controller.enqueue(typeof part.value === 'string' ? Buffer.from(part.value) : part.value);
       },
       async cancel() {
         isCancelled = true;

@@ -14,11 +14,15 @@ export class Slots {
   /** Takes a slot until the signal aborts. @throws HttpError 503 */
   take(until: AbortSignal): void {
     if (until.aborted) return;
-    if (this.used >= this.#max) {
-      const message = `the server has ${this.#max} ${this.#what} already: try again later, or at another server`;
-      throw new HttpError(503, 'SERVER_BUSY', message, { headers: { 'retry-after': '1' } });
-    }
+    this.checkRoom();
     this.used++;
     until.addEventListener('abort', () => this.used--, { once: true });
+  }
+
+  /** @throws HttpError 503 if no slot is free */
+  checkRoom(): void {
+    if (this.used < this.#max) return;
+    const message = `the server has ${this.#max} ${this.#what} already: try again later, or at another server`;
+    throw new HttpError(503, 'SERVER_BUSY', message, { headers: { 'retry-after': '1' } });
   }
 }

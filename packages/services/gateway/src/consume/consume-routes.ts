@@ -1,16 +1,14 @@
 import { z } from '@hono/zod-openapi';
-import { LogTruncatedError, MoldauError } from '@moldau/client';
-import { unlessError } from '@moldau/client/parts';
-import { eventStream, HttpError, type ServerEvent } from '@moldau/http';
+import { HttpError } from '@moldau/http';
 import { jsonContent } from '../app/openapi.ts';
 import { checkUnixMs, partitionParameter, wholeNumber } from '../app/parameters.ts';
-import { type Route, route, type Scope } from '../app/route.ts';
-import type { Slots } from '../app/slots.ts';
+import { type Route, route } from '../app/route.ts';
 import { DecodedRecord, FormatQuery } from '../decode/shapes.ts';
-import { eventId, positionAfter } from './event-id.ts';
+import { positionAfter } from './event-id.ts';
 import { Isolation, isolationOf, Page, pageParameters } from './page.ts';
-import { epochBefore, epochEnds, narrowed, type Position, truncationIn } from './position.ts';
-import { batchesFrom, fill, isPosition, type Reading, rangeOf, type Start } from './read-partition.ts';
+import { PageReads } from './page-reads.ts';
+import { type PartitionStreams, streamPartition } from './partition-stream.ts';
+import type { Start } from './read-partition.ts';
 
 const ReadQuery = FormatQuery.extend({
   offset: z
@@ -36,12 +34,8 @@ const RecordPage = z
   })
   .openapi('RecordPage');
 
-/** Records that are decoded for one write of a stream. A batch may have many more. */
-const EVENTS_PER_WRITE = { max_records: 500, max_bytes: 256 * 1024 };
-/** A stream waits so long for each answer about epochs. */
-const EPOCH_MS_MAX = 5_000;
-
-export function consumeRoutes(readers: Slots): Route[] {
+export function consumeRoutes(streams: PartitionStreams): Route[] {
+  const pages = new PageReads();
   return [
     route(
       {
@@ -71,65 +65,19 @@ export function consumeRoutes(readers: Slots): Route[] {
       },
       async (request) => {
         const { c, caller, params, query, signal, decoder } = request;
-        readers.take(signal);
-        const client = caller.clientWithRoom(signal);
         const isStream = c.req.header('accept')?.includes('text/event-stream') === true;
-        const reading = { client, ...params, isolation: isolationOf(query.isolation), signal: c.env.interrupted };
         const from = startOf(query, isStream ? c.req.header('last-event-id') : undefined);
-        const range = await rangeOf({ ...reading, signal }, from);
-        if (isStream) return eventStream(c, () => events(request, reading, { query, from, start: range.start }));
+        const wanted = { ...params, isolation: isolationOf(query.isolation), signal: c.env.interrupted };
+        if (isStream) return await streamPartition(request, streams, { wanted, from });
+        streams.consumers.take(signal);
+        const reading = { ...wanted, client: caller.clientWithRoom(signal) };
         const page = new Page(query);
-        const next = await fill(page, reading, { ...range, waitMs: query.wait_ms });
+        const { next, end } = await pages.read(page, reading, { from, waitMs: query.wait_ms, over: signal });
         const records = await decoder.decode(page.messages, query);
-        return { records, next_offset: next, end_offset: Math.max(next, range.end) };
+        return { records, next_offset: next, end_offset: end };
       },
     ),
   ];
-}
-
-async function* events(
-  { decoder }: Scope,
-  reading: Reading,
-  { query, from, start }: { readonly query: ReadQuery; readonly from: Start; readonly start: number },
-): AsyncGenerator<ServerEvent[]> {
-  const { client, topic, partition, signal } = reading;
-  const call = { signal, timeoutMs: EPOCH_MS_MAX };
-  let position: Position = { offset: start, leaderEpoch: isPosition(from) ? from.leaderEpoch : -1 };
-  let earlier = (isPosition(from) && from.earlier) || [];
-  const idOf = (at: Position): string => eventId({ ...at, earlier });
-  // A stream from `latest` that breaks before its first record must not continue at a later end.
-  yield [{ id: idOf(position) }];
-  if (position.leaderEpoch < 0 && start > 0 && from !== 'earliest') {
-    const asked = epochBefore(client, { topic, partition, offset: start }, call);
-    position = { offset: start, leaderEpoch: (await unlessError('TIMED_OUT', asked)) ?? -1 };
-    if (position.leaderEpoch >= 0) yield [{ id: idOf(position) }];
-  }
-  try {
-    for await (const { messages, leaderEpoch = -1 } of batchesFrom(reading, position)) {
-      if (leaderEpoch > Math.max(position.leaderEpoch, 0)) earlier = epochEnds([position, ...earlier]);
-      const last = messages.at(-1);
-      if (last !== undefined) position = { offset: Number(last.offset) + 1, leaderEpoch };
-      for (let at = 0; at < messages.length; ) {
-        const page = new Page(EVENTS_PER_WRITE);
-        at += page.add(messages.slice(at, at + EVENTS_PER_WRITE.max_records));
-        const records = await decoder.decode(page.messages, query);
-        // Applications read the id of a record as its offset. An id alone reaches no listener, but a browser sends it back.
-        yield records.flatMap((data) => [
-          { id: String(data.offset), data },
-          { id: idOf({ offset: data.offset + 1, leaderEpoch }) },
-        ]);
-      }
-    }
-  } catch (cause) {
-    if (!(cause instanceof LogTruncatedError)) throw cause;
-    const { offset, isUpperBound } = await narrowed(client, truncationIn(cause), { topic, partition, earlier }, call);
-    earlier = earlier.filter((end) => end.offset < offset);
-    // A browser connects again by itself, and then gets the records that have replaced the lost ones.
-    yield [{ id: idOf({ offset, leaderEpoch: -1 }) }];
-    const message = `partition ${partition} of topic ${topic} lost its records from offset ${offset} on, by an unclean election or a restore: connect again with Last-Event-ID ${offset - 1} to get those that it has now`;
-    const doubt = '. It may have other records before that offset too: read from an earlier one to miss none';
-    throw new MoldauError('LOG_TRUNCATED', isUpperBound ? message + doubt : message, { cause });
-  }
 }
 
 /** @throws HttpError */

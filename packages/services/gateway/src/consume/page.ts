@@ -29,11 +29,11 @@ export function isolationOf(given: z.infer<typeof Isolation>): 'read-committed' 
 export class Page {
   readonly messages: Message[] = [];
   isFull = false;
-  readonly #recordsMax: number;
+  readonly recordsMax: number;
   #bytesLeft: number;
 
   constructor({ max_records, max_bytes }: { readonly max_records: number; readonly max_bytes: number }) {
-    this.#recordsMax = max_records;
+    this.recordsMax = max_records;
     this.#bytesLeft = max_bytes;
   }
 
@@ -44,7 +44,7 @@ export class Page {
       this.#bytesLeft -= bytesOf(message);
       this.isFull ||= this.#bytesLeft < 0 && this.messages.length > 0;
       if (this.isFull) break;
-      this.isFull = this.messages.push(message) === this.#recordsMax;
+      this.isFull = this.messages.push(message) === this.recordsMax;
     }
     return this.messages.length - before;
   }

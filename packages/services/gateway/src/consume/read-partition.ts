@@ -1,7 +1,6 @@
-/** Reads a partition for one request. No state outlives the request, so any gateway can serve the next one. */
+/** Where a read of a partition begins, and the consumer for it. */
 import { present } from '@moldau/base';
-import { type Client, type Isolation, type MessageBatch, MoldauError, type PartitionName } from '@moldau/client';
-import type { Page } from './page.ts';
+import { type Client, type Consumer, type Isolation, MoldauError, type PartitionName } from '@moldau/client';
 import type { Position } from './position.ts';
 
 export interface Reading extends PartitionName {
@@ -13,14 +12,12 @@ export interface Reading extends PartitionName {
 export type Start = 'earliest' | 'latest' | Position | { readonly timestamp: number };
 
 /** The offset at which a read begins, and the end of the partition at that time. */
-export interface Range {
+interface Range {
   readonly start: number;
   readonly end: number;
 }
 
 const PREFETCH_BYTES = 256 * 1024;
-/** Time to read records that are there. */
-const READ_MS_MAX = 20_000;
 
 /** @throws MoldauError OFFSET_OUT_OF_RANGE, UNKNOWN_TOPIC_OR_PARTITION */
 export async function rangeOf({ client, topic, partition, isolation, signal }: Reading, from: Start): Promise<Range> {
@@ -50,66 +47,11 @@ export function isPosition(start: Start): start is Position {
   return typeof start === 'object' && 'offset' in start;
 }
 
-/** Yields the records from a position on, until the signal aborts. @throws MoldauError */
-export async function* batchesFrom(
-  reading: Reading,
-  from: Position,
-): AsyncGenerator<MessageBatch<Uint8Array, Uint8Array>> {
-  const consumer = consumerAt(reading, from);
-  try {
-    yield* consumer.batches();
-  } finally {
-    await consumer.close();
-  }
-}
-
-/**
- * Fills the page with the records up to the end of the range. If there are none, it waits for the next ones. Returns the
- * offset at which the next read continues. An abort of the signal only ends the wait.
- *
- * @throws MoldauError
- */
-export async function fill(
-  page: Page,
-  reading: Reading,
-  { start, end, waitMs }: Range & { readonly waitMs: number },
-): Promise<number> {
-  if (start >= end && waitMs === 0) return start;
-  const consumer = consumerAt(reading, { offset: start, leaderEpoch: -1 });
-  let next = start;
-  let isWaitOver = false;
-  let isLate = false;
-  let closing: Promise<void> | undefined;
-  const isDone = (): boolean => page.isFull || (next >= end && (page.messages.length > 0 || isWaitOver));
-  const endWait = (): void => {
-    isWaitOver = true;
-    if (isDone()) closing = consumer.close();
-  };
-  const endRead = (): void => {
-    isLate = next < end;
-    closing = consumer.close();
-  };
-  const timers = [setTimeout(endWait, waitMs), setTimeout(endRead, Math.max(waitMs, READ_MS_MAX))];
-  try {
-    for await (const { messages, nextOffset } of consumer.progress()) {
-      page.add(messages);
-      // A full page may have taken only some of the messages.
-      next = Number(page.isFull ? present(page.messages.at(-1), 'the last record').offset + 1n : nextOffset);
-      if (isDone()) break;
-    }
-  } catch (error) {
-    // The next read meets the failure again, after the caller has got the records before it.
-    if (!reading.signal.aborted && page.messages.length === 0) throw error;
-  } finally {
-    for (const timer of timers) clearTimeout(timer);
-    await (closing ?? consumer.close());
-  }
-  if (isLate && next === start)
-    throw new MoldauError('TIMED_OUT', 'the leader of the partition sent no records in time: try again');
-  return next;
-}
-
-function consumerAt({ client, topic, partition, isolation, signal }: Reading, { offset, leaderEpoch }: Position) {
+export function consumerAt(
+  { client, topic, partition, isolation, signal }: Reading,
+  { offset, leaderEpoch }: Position,
+  wantedBytes: number = Infinity,
+): Consumer {
   const assignments = [{ topic, partition, from: BigInt(offset), leaderEpoch }];
-  return client.consumer({ assignments, isolation, signal, prefetchBytes: PREFETCH_BYTES });
+  return client.consumer({ assignments, isolation, signal, prefetchBytes: Math.min(wantedBytes, PREFETCH_BYTES) });
 }

@@ -3,6 +3,7 @@ import { base64Encode } from '@moldau/base';
 import type { TableEvent } from '@moldau/client';
 import { eventStream, type ServerEvent } from '@moldau/http';
 import { type Route, route } from '../app/route.ts';
+import { formOf, type SharedEvents } from '../app/shared-events.ts';
 import type { Slots } from '../app/slots.ts';
 import type { RecordDecoder } from '../decode/record-decoder.ts';
 import { FormatQuery } from '../decode/shapes.ts';
@@ -10,8 +11,14 @@ import { checkKeysVisible, keyRecord } from './key-records.ts';
 import { TableDeletion, TableRow } from './shapes.ts';
 import { type SharedTables, tableRejection } from './shared-tables.ts';
 
+interface TableStreams {
+  readonly tables: SharedTables;
+  readonly streams: Slots;
+  readonly events: SharedEvents;
+}
+
 /** A slow browser costs what a watcher of a table does. The server ends one that takes nothing, as on each route. */
-export function tableRoute(tables: SharedTables, readers: Slots): Route {
+export function tableRoute({ tables, streams, events }: TableStreams): Route {
   return route(
     {
       id: 'followTable',
@@ -34,15 +41,22 @@ export function tableRoute(tables: SharedTables, readers: Slots): Route {
     },
     async ({ c, caller, decoder, params: { topic }, query, signal: until }) => {
       checkKeysVisible(decoder, topic);
-      readers.take(until);
+      streams.take(until);
       const onCloseFailure = (err: unknown): void => c.env.logger.error('gateway.table_close_failed', { topic, err });
       const table = await tables.join({ caller, topic, until, onCloseFailure });
+      const form = formOf(query);
       return eventStream(c, async function* (signal) {
         // A browser dispatches no event without data.
         yield { event: 'reset', data: {} };
         try {
-          for await (const event of table.watch({ snapshot: true, signal }))
-            yield await serverEvent(event, { decoder, topic, query });
+          for await (const event of table.watch({ snapshot: true, signal })) {
+            if (event.type === 'snapshot-end') yield { event: 'ready', data: {} };
+            else {
+              // The watchers of a table get the same row, and the same key when that row is deleted.
+              const origin = event.type === 'set' ? event.row : event.key;
+              yield await events.of(origin, form, async () => [await serverEvent(event, { decoder, topic, query })]);
+            }
+          }
         } catch (error) {
           throw tableRejection(error);
         }
@@ -52,10 +66,9 @@ export function tableRoute(tables: SharedTables, readers: Slots): Route {
 }
 
 async function serverEvent(
-  event: TableEvent,
+  event: Exclude<TableEvent, { type: 'snapshot-end' }>,
   { decoder, topic, query }: { readonly decoder: RecordDecoder; readonly topic: string; readonly query: FormatQuery },
 ): Promise<ServerEvent> {
-  if (event.type === 'snapshot-end') return { event: 'ready', data: {} };
   const { key } = event;
   const id = base64Encode(key);
   if (event.type === 'set')
