@@ -182,6 +182,25 @@ test.each([
   expect([driver.group.state, driver.group.stored.epoch]).toEqual(['Stable', 151]);
 });
 
+test('large groups: changes of subscriptions share one assignment, and a member gives up its old topic at once', () => {
+  const driver = new ModernDriver({ t: 150, u: 150 });
+  const members = Array.from({ length: 150 }, (_, index) => `m${index}`);
+  for (const memberId of members) driver.beat(join(memberId));
+  driver.pass(1000);
+  reconciled(driver);
+  const { stored } = driver.group;
+  const written = driver.log.length;
+  for (const memberId of members) {
+    const response = driver.beat({ memberId, epoch: stored.current(memberId).epoch, topics: ['u'] });
+    expect(response).toMatchObject({ assignment: NONE });
+  }
+  expect(driver.log.length - written).toBeLessThanOrEqual(5 * members.length);
+  driver.pass(1000);
+  expect(reconciled(driver).flat()).toEqual([]);
+  expect(members.map((memberId) => stored.current(memberId).assigned.get('u')?.length)).toEqual(members.map(() => 1));
+  expect(driver.group.state).toBe('Stable');
+});
+
 test('large groups: a later leave does not postpone the assignment', () => {
   const driver = formed(150);
   driver.pass(1000);

@@ -1,6 +1,6 @@
 import type { TopicId } from '@moldau/base';
 import { nextGeneration } from '../generation.ts';
-import { type Assignment, NO_PARTITIONS, sameAssignment } from './assignment.ts';
+import { type Assignment, filterAssignment, NO_PARTITIONS, sameAssignment } from './assignment.ts';
 import { type Assignor, type MemberToAssign, rangeAssignor, simpleAssignor, uniformAssignor } from './assignors.ts';
 import type { MemberMetadata, ModernRecord } from './modern-records.ts';
 import type { ModernState } from './modern-state.ts';
@@ -33,7 +33,7 @@ export const CONSUMER_ASSIGNORS: ReadonlyMap<string, Assignor> = new Map([
   ['range', rangeAssignor],
 ]);
 
-/** A larger group collects joins and leaves for one assignment, because each assignment visits all members. */
+/** A larger group collects changes of its members for one assignment, because each assignment visits all members. */
 export const SMALL_GROUP_SIZE_MAX = 100;
 
 /**
@@ -81,20 +81,16 @@ export class GroupDraft {
   /** Begins a new epoch if the member is new or has changed its subscription. */
   assignIfChanged(memberId: string, before: MemberMetadata | undefined, topics: ClusterTopics): void {
     const after = this.#members.get(memberId);
-    if (!after) return;
-    if (before === undefined && after.classic === null) this.resize(this.#state.members.size + 1, topics);
-    else if (before === undefined || !sameSubscription(before, after)) {
-      this.#assign(topics);
-      this.#raiseEpoch();
-    }
+    if (!after || (before !== undefined && sameSubscription(before, after))) return;
+    const size = this.#state.members.size + (before === undefined ? 1 : 0);
+    if (after.classic === null && this.#assignsLater(size)) this.#dropUnsubscribed(memberId, after, topics);
+    else this.#assign(topics);
+    this.#raiseEpoch();
   }
 
-  /**
-   * Begins a new epoch after a join or leave. A large group keeps its targets until the next {@link refresh}, unless it
-   * has classic members: the additional epoch would make them join once more.
-   */
+  /** Begins a new epoch after members have left. */
   resize(size: number, topics: ClusterTopics): void {
-    if (size <= SMALL_GROUP_SIZE_MAX || this.#state.classicMembers > 0) this.#assign(topics);
+    if (!this.#assignsLater(size)) this.#assign(topics);
     this.#raiseEpoch();
   }
 
@@ -142,15 +138,37 @@ export class GroupDraft {
     );
   }
 
+  /**
+   * A large group keeps its targets until the next {@link refresh}, unless it has classic members: the additional epoch
+   * would make them join once more.
+   */
+  #assignsLater(size: number): boolean {
+    return size > SMALL_GROUP_SIZE_MAX && this.#state.classicMembers === 0;
+  }
+
+  #dropUnsubscribed(memberId: string, metadata: MemberMetadata, topics: ClusterTopics): void {
+    const member = this.#toAssign(memberId, metadata, new Subscriptions(topics), topics);
+    const subscribed = new Set(member.topics);
+    const target = filterAssignment(member.previous, (topicId) => subscribed.has(topicId));
+    if (!sameAssignment(member.previous, target)) this.setTarget(memberId, target);
+  }
+
+  #toAssign(
+    memberId: string,
+    metadata: MemberMetadata,
+    subscriptions: Subscriptions,
+    topics: ClusterTopics,
+  ): MemberToAssign {
+    const previous = this.#targetOf(memberId);
+    const isFiltered = topics.mayBeHidden === true && hasPattern(metadata);
+    const view = isFiltered ? (this.#viewOf(memberId) ?? viewOfAssigned(previous, topics)) : undefined;
+    return { memberId, topics: subscriptions.of(metadata, view), previous };
+  }
+
   #assign(topics: ClusterTopics): void {
     const members = this.#allMembers();
     const subscriptions = new Subscriptions(topics);
-    const toAssign = members.map(([memberId, metadata]): MemberToAssign => {
-      const previous = this.#targetOf(memberId);
-      const isFiltered = topics.mayBeHidden === true && hasPattern(metadata);
-      const view = isFiltered ? (this.#viewOf(memberId) ?? viewOfAssigned(previous, topics)) : undefined;
-      return { memberId, topics: subscriptions.of(metadata, view), previous };
-    });
+    const toAssign = members.map(([memberId, metadata]) => this.#toAssign(memberId, metadata, subscriptions, topics));
     const assignor = this.#state.type === 'share' ? simpleAssignor : consumerAssignor(members);
     const assignments = assignor(toAssign, subscriptions.partitions());
     for (const [index, { memberId, previous }] of toAssign.entries()) {

@@ -20,7 +20,7 @@ import { type CurrentAssignment, NOTHING_ASSIGNED } from './reconciliation.ts';
 // replicated.
 //
 //   group:   each change of members, subscriptions or topics computes the target assignment in a new group epoch
-//            In a large group a join or leave only raises the epoch. One assignment for all of them follows.
+//            In a large group a member's change only raises the epoch. One assignment for all of them follows.
 //   member:  stable ── new epoch ──> unrevoked ── has given up ──> unreleased ── all are free ──> stable
 //            A step is skipped if there is nothing to give up or to wait for. Each heartbeat takes at most one step.
 //
@@ -100,7 +100,7 @@ export class ModernGroup {
   readonly #views = new Map<string, TopicView>();
   /** {@link overdue} has no work before this time. It is not exact: a heartbeat moves a deadline without updating it. */
   #dueMs: number = NEVER;
-  /** Time at which a large group is assigned after joins and leaves. */
+  /** Time at which a large group is assigned after changes of its members. */
   #assignmentDueMs: number = NEVER;
   #emptySinceMs: number | undefined;
   /** Whether the next sweep must compute the target assignment, for example because topics have changed. */
@@ -155,9 +155,8 @@ export class ModernGroup {
 
   /** Applies a record that was appended to the log. */
   apply(record: ModernRecord, now: GroupNow): void {
-    const sizeBefore = this.size;
     this.stored.apply(record);
-    if (this.size !== sizeBefore && this.size > SMALL_GROUP_SIZE_MAX) {
+    if (record.part === 'member' && this.size > SMALL_GROUP_SIZE_MAX) {
       this.#assignmentDueMs = Math.min(this.#assignmentDueMs, now.ms + ASSIGNMENT_DELAY_MS);
     }
     if (record.part === 'member') {
@@ -278,7 +277,7 @@ export class ModernGroup {
   get refreshCause(): string {
     return this.isOutdated
       ? this.#outdatedBy
-      : 'members have joined or left; a large group is assigned for them together';
+      : 'members have joined, left or changed; a large group is assigned for them together';
   }
 
   /** Returns what a member that is {@link overdue} has failed to do. */
