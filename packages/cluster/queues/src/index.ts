@@ -5,7 +5,6 @@ export type { DeliveredRecords, RecordsRequest, RecordsWanted } from './delivery
 export { shareDenial } from './delivery/share-denial.ts';
 export { type SharedFetch, ShareFetching } from './delivery/share-fetching.ts';
 export type { SharedPartition } from './delivery/share-sessions.ts';
-export { trimmedBatch } from './delivery/trimmed-batch.ts';
 export { JobAddress } from './ids/job-address.ts';
 export { isAtJobId } from './ids/job-records.ts';
 export { coordinatedQueues, READ_MS_MAX } from './inspection/coordinated-queues.ts';

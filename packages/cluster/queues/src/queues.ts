@@ -26,6 +26,7 @@ import { FailedJobs } from './dead-letters/failed-jobs.ts';
 import { failureOf } from './dead-letters/letter-calls.ts';
 import { LetterIndex } from './dead-letters/letter-index.ts';
 import { DelayMemory } from './delays/delay-memory.ts';
+import { BatchTrimmer } from './delivery/batch-trimmer.ts';
 import { LedSharePartition } from './delivery/led-share-partition.ts';
 import { MemberHoldings } from './delivery/member-holdings.ts';
 import { type ShareContext, shareNow, shareRules } from './delivery/share-context.ts';
@@ -72,6 +73,7 @@ export class Queues {
   readonly storage: QueueStorage;
   readonly deduplication: JobDeduplication;
   readonly search: JobSearch;
+  readonly trimmer: BatchTrimmer;
   readonly #schedulers: Schedulers;
   readonly letters: LetterIndex;
   readonly #failedJobs: FailedJobs;
@@ -90,6 +92,7 @@ export class Queues {
     this.states = broker.states;
     this.#schedulers = new Schedulers(broker);
     this.rates = new RateLimits(broker);
+    this.trimmer = new BatchTrimmer(broker);
     this.letters = new LetterIndex(broker);
     this.#failedJobs = new FailedJobs(broker);
     this.storage = new QueueStorage(broker, settings.delayedBytesMax, this.#failedJobs);
@@ -351,11 +354,12 @@ export class Queues {
     this.#context.holdings.prune(this.#broker.clock.nowMs());
   }
 
-  /** Frees the memory of job ids that are no longer needed. Must be called about once a second. */
+  /** Frees the memory of job ids and batches that are no longer needed. Must be called about once a second. */
   sweepIds(): void {
     this.deduplication.sweep(this.#broker.clock.wallMs());
     this.letters.sweep(this.#broker.clock.nowMs());
     this.search.sweep(this.#broker.clock.nowMs());
+    this.trimmer.sweep();
   }
 
   #undeclaredDelayBytes(): number {

@@ -33,7 +33,6 @@ import {
   type RecordsRequest,
   type RecordsWanted,
   shareDenial,
-  trimmedBatch,
 } from '@moldau/queues';
 import type { Access } from '../access/authorization/access.ts';
 import type { ClientThrottle } from '../access/quotas/client-throttle.ts';
@@ -264,7 +263,8 @@ class ShareStream implements RpcStreamEvents<ShareRequest>, TurnTask {
     const { lockMs, deliveriesMax, rateLimit } = led.config;
     const deliveryLimit = isAlone ? deliveriesMax : DELIVERY_COUNT_MAX + 1;
     const claimEpoch = to.claimant && led.claims.epochAt((acquired.at(-1)?.end ?? 0) - 1);
-    const records = concatBytes(parts.map((batch) => trimmedBatch(batch, acquired, this.#context.checksum)));
+    const of = `${led.key.topicId}/${led.key.partition}`;
+    const records = concatBytes(parts.map((batch) => this.#share.trimmer.trim(of, batch, acquired)));
     led.partition.counters.bytesOut += records.length;
     const push = {
       subscription: number,
