@@ -1293,9 +1293,6 @@ importers:
       '@moldau/streams':
         specifier: workspace:*
         version: link:../../libraries/streams
-      '@moldau/testing':
-        specifier: workspace:*
-        version: link:../../libraries/testing
       playwright-core:
         specifier: 'catalog:'
         version: 1.66.1

@@ -208,7 +208,6 @@ export const LAYERS: Readonly<Record<string, Layer>> = {
       'kafka-protocol',
       'records',
       'streams',
-      'testing',
       'cli',
       'harness',
       'history',

@@ -13,25 +13,22 @@ export interface BenchOptions {
 }
 
 export const BENCH_USAGE = `Usage: npm run bench -- [options]
-       npm run bench -- clients [options]
        npm run bench -- faults [options]
+       npm run bench -- features [GROUP | GROUP.ROW]... [options]
        npm run bench -- full-load [options]
-       npm run bench -- growth [LOAD...]
-       npm run bench -- keys [PART...] [options]
+       npm run bench -- keys [options]
        npm run bench -- page [options]
        npm run bench -- search [options]
        npm run bench -- shards [options]
        npm run bench -- storage [options]
        npm run bench -- backup [options]
-       npm run bench -- streams [LOAD...] [options]
        npm run bench -- --against kafka,nats [options]
 
 Without a command, measures a local cluster of three brokers, and the limits of this machine's disk and network.
-"clients" compares clients for JavaScript, and "growth" measures the cost of ten times the work. "streams" compares
-@moldau/streams with Kafka Streams, "search" searches ten million records in the console, and "--against" compares Moldau
-with other systems.
+"features" measures each feature through each interface beside a peer, "search" searches ten million records in the
+console, and "--against" compares Moldau with other systems.
 "faults" measures how long a sick part stops partitions, and "full-load" checks that no busy broker is demoted.
-"keys" compares conditional writes and reads by key with etcd and NATS KV.
+"keys" measures a key's history, failover and rebuild among ten million keys.
 "page" measures the tables of the performance page. Add --help to these for their options.
 
   --seconds N      duration of each measurement, default 10

@@ -26,11 +26,9 @@ for (const name of STOP_SIGNALS) process.on(name, () => process.listenerCount(na
 
 // These benchmarks have their own options.
 if (process.argv[2] === 'backup') await import('./backup/main.ts');
-else if (process.argv[2] === 'clients') await import('./clients/main.ts');
 else if (process.argv[2] === 'faults') await import('./faults/main.ts');
+else if (process.argv[2] === 'features') await import('./features/main.ts');
 else if (process.argv[2] === 'full-load') await import('./full-load/main.ts');
-else if (process.argv[2] === 'growth') await import('./growth/main.ts');
-else if (process.argv[2] === 'jobs') await import('./jobs/main.ts');
 else if (process.argv[2] === 'keys') await import('./keys/main.ts');
 else if (process.argv[2] === 'page') await import('./page/main.ts');
 else if (process.argv[2] === 'paired') await import('./paired/main.ts');
@@ -38,7 +36,6 @@ else if (process.argv[2] === 'partitions') await import('./partitions/main.ts');
 else if (process.argv[2] === 'search') await import('./search/main.ts');
 else if (process.argv[2] === 'shards') await import('./shards/main.ts');
 else if (process.argv[2] === 'storage') await import('./storage/main.ts');
-else if (process.argv[2] === 'streams') await import('./streams/main.ts');
 else if (process.argv[2] === 'tail') await import('./tail/main.ts');
 else if (process.argv.some((word) => /^--against(=|$)/.test(word))) await import('./against/main.ts');
 else await runScript({ usage: BENCH_USAGE, read: benchOptions, run: main });

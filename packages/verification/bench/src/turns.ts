@@ -1,11 +1,8 @@
-/** A comparison in which each system has its own application process, and the systems take turns. */
+/** A comparison whose systems run side by side, and take turns. */
 
-import { fork } from 'node:child_process';
-import { once } from 'node:events';
 import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import path from 'node:path';
-import { killOnExit } from '@moldau/harness';
-import { DevError, LocalCluster, type LocalClusterOptions } from '@moldau/local-cluster';
+import { LocalCluster, type LocalClusterOptions } from '@moldau/local-cluster';
 import { KEEP_SLOW_FOLLOWERS } from './against/contestants/moldau.ts';
 import type { FigureTable } from './figure-table.ts';
 
@@ -17,12 +14,10 @@ export interface Run {
   readonly stops: (() => unknown)[];
 }
 
-export interface System {
+interface System {
   readonly name: string;
   /** Returns the figures of one round. */
   readonly measure: () => Promise<Record<string, number>>;
-  /** Called after each round. @throws DevError if the system does not run with the stated settings */
-  readonly check?: () => Promise<void>;
 }
 
 interface Rounds {
@@ -31,14 +26,6 @@ interface Rounds {
   /** Rounds that do not count, in which the code of servers and applications is compiled. */
   readonly warmUpRounds: number;
   readonly rounds: number;
-}
-
-interface Application {
-  /** The file to run. It answers each message with the figures of a round. */
-  readonly program: string;
-  /** Its argument, as JSON. */
-  readonly setup: object;
-  readonly roundMsMax: number;
 }
 
 /** Does the work in a new folder of `parent`. Then ends the programs, and removes the folder. */
@@ -61,9 +48,8 @@ export async function takeTurns(
 ): Promise<void> {
   for (let round = -warmUpRounds; round < rounds; round++) {
     const first = Math.max(0, round) % systems.length;
-    for (const { name, measure, check } of [...systems.slice(first), ...systems.slice(0, first)]) {
+    for (const { name, measure } of [...systems.slice(first), ...systems.slice(0, first)]) {
       const figures = await measure();
-      await check?.();
       process.stderr.write(
         `${label}, ${round < 0 ? 'warm-up' : `round ${round + 1}`}, ${name}: ${JSON.stringify(figures)}\n`,
       );
@@ -75,7 +61,7 @@ export async function takeTurns(
 /** Returns a cluster that is ready. */
 export async function startMoldau(
   folder: string,
-  nodes: Pick<LocalClusterOptions, 'brokers' | 'controllers'>,
+  nodes: Pick<LocalClusterOptions, 'brokers' | 'controllers' | 'entryFile' | 'settings'>,
   { data, stops }: Run,
 ): Promise<LocalCluster> {
   const cluster = await LocalCluster.start({
@@ -83,27 +69,9 @@ export async function startMoldau(
     data: path.join(data, folder),
     port: 0,
     restart: false,
-    settings: new Map([KEEP_SLOW_FOLLOWERS]),
+    settings: new Map([KEEP_SLOW_FOLLOWERS, ...(nodes.settings ?? [])]),
   });
   stops.push(() => cluster.killAll());
   await cluster.untilReady();
   return cluster;
-}
-
-/** Starts the process of an application. Returns a function that makes it measure one round. */
-export function startApplication(
-  { program, setup, roundMsMax }: Application,
-  { signal, stops }: Run,
-): System['measure'] {
-  const child = fork(program, [JSON.stringify(setup)]);
-  killOnExit(child);
-  stops.push(() => child.kill('SIGKILL'));
-  const ended = new AbortController();
-  child.on('exit', (code) => ended.abort(new DevError(`the application ended with code ${code}`)));
-  return async () => {
-    const limits = [signal, ended.signal, AbortSignal.timeout(roundMsMax)];
-    child.send('round');
-    const [figures] = await once(child, 'message', { signal: AbortSignal.any(limits) });
-    return figures as Record<string, number>;
-  };
 }

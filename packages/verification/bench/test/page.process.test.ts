@@ -78,9 +78,9 @@ test('page: the sources of a section have its programs and packages, and no othe
   const sources = SECTIONS.map((each) => ({ name: each.name, used: sourcesOf(each, cwd, files) }));
   const usersOf = (file: string): string[] =>
     sources.filter(({ used }) => used.has(`packages/verification/${file}`)).map(({ name }) => name);
-  expect(usersOf('bench/src/jobs-run/bullmq-driver.ts')).toEqual(['jobs', 'single-jobs']);
+  expect(usersOf('bench/src/features-run/drivers/jobs/bullmq-driver.ts')).toEqual(['features']);
   expect(usersOf('bench/src/faults-run/librdkafka-sender.py')).toEqual(['faults']);
-  expect(usersOf('bench/src/streams/KafkaStreamsLoad.java')).toEqual(['streams']);
+  expect(usersOf('bench/src/features-run/drivers/streams/KafkaStreamsLoad.java')).toEqual(['features']);
   expect(usersOf('harness/src/installed.ts')).toContain('kafka');
   expect(usersOf('bench/src/table.ts')).toHaveLength(SECTIONS.length);
 });

@@ -5,9 +5,9 @@ import { createClient } from '@moldau/client';
 import { LocalCluster } from '@moldau/local-cluster';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { KafkaAdmin } from '../src/against/clients/kafka-admin.ts';
-import type { ClientDriver } from '../src/client-run/driver.ts';
-import { moldauDriver } from '../src/client-run/moldau-driver.ts';
-import { checkWireSettings } from '../src/client-run/wire-settings.ts';
+import type { ClientDriver } from '../src/features-run/drivers/clients/driver.ts';
+import { moldauDriver } from '../src/features-run/drivers/clients/moldau-driver.ts';
+import { checkWireSettings } from '../src/features-run/drivers/clients/wire-settings.ts';
 
 const topic = 'settings';
 let [data, address] = ['', ''];

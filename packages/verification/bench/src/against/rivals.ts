@@ -1,10 +1,14 @@
+import path from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { ensureInstalled, ensureJars, KAFKA_VERSION } from '@moldau/harness';
+import { ensureConda, ensureInstalled, ensureJars, KAFKA_VERSION, runTool } from '@moldau/harness';
+import { checkSettings } from '../stated-settings.ts';
 import { LoadProcess } from './clients/load-process.ts';
 import { KEEP_COMPILER_THREADS } from './process-usage.ts';
 
 export const NATS_VERSION = '2.15.3';
 const NATS_TOOL_VERSION = '0.5.0';
+/** conda-forge builds kcat only for this minor version of librdkafka. */
+const KCAT = ['kafkacat=1.7.1', 'librdkafka=2.13'];
 
 const LOAD_PROGRAM = fileURLToPath(new URL('clients/KafkaLoad.java', import.meta.url));
 const LOAD_OPTIONS = ['-Xms1g', '-Xmx1g', KEEP_COMPILER_THREADS, '-Dorg.slf4j.simpleLogger.defaultLogLevel=error'];
@@ -16,6 +20,15 @@ export function installNats(packages: readonly string[], signal: AbortSignal): P
   return ensureInstalled({ name: 'nats', packages, signal }, async (folder, step) => {
     for (const module of packages) await step('go', ['install', module], { GOBIN: folder });
   });
+}
+
+/** Installs kcat, and returns the program. @throws DevError, also if its default is not acks=all */
+export async function installKcat(signal: AbortSignal): Promise<string> {
+  const program = path.join(await ensureConda({ name: 'kcat', packages: KCAT, signal }), 'bin/kcat');
+  const settings = await runTool({ program, argv: ['-X', 'dump'], deadlineMs: 60_000, signal });
+  const [, acks] = /^request\.required\.acks = (.*)$/m.exec(settings) ?? [];
+  checkSettings('kcat', { stated: { acks: -1 }, actual: { acks } });
+  return program;
 }
 
 /** Installs Kafka's broker and tools, and returns their class path. @throws DevError */

@@ -6,8 +6,8 @@ import { partitionsOf } from '@moldau/harness';
 import { DevError, type LocalCluster } from '@moldau/local-cluster';
 import { BROKERS } from '../against/contestants/contestant.ts';
 import { pidsOf, usageOf } from '../against/process-usage.ts';
-import { FigureTable } from '../figure-table.ts';
-import { latenciesOf } from '../keys-run/loads.ts';
+import { latencyOf } from '../features-run/cost.ts';
+import { FigureTable, prefixed } from '../figure-table.ts';
 import { printTable } from '../table.ts';
 import { type Run, startMoldau, takeTurns } from '../turns.ts';
 import { until } from '../until.ts';
@@ -93,8 +93,8 @@ class Site {
     return used() - before < IDLE_CORES_MAX;
   }
 
-  readonly measure = (): Promise<Record<string, number>> =>
-    latenciesOf('one history', this.#options.durationMs, () => this.#read(this.#client));
+  readonly measure = async (): Promise<Record<string, number>> =>
+    prefixed('one history, ms', await latencyOf({ steps: this.#options.reads }, () => this.#read(this.#client)));
 
   async memory(): Promise<Record<string, number>> {
     const leader = this.#cluster.node(String(await leaderOf(this.#client))).pid;

@@ -13,8 +13,8 @@ const USAGE = `Usage: npm run bench -- page [options]
 
 Measures each section of ${PAGE} that has no result yet, and writes the page when all have one.
 Results are kept in ${RESULTS}, and count only for the same product, benchmark, machine, --data and arguments.
-It needs a checkout without changes, and what the benchmarks need: root on Linux, Java with Maven, Python, micromamba,
-nftables, Chromium and 25 GB of free disk space. The exit code is 1 if a section fails or cannot run.
+It needs a checkout without changes, and what the benchmarks need: root on Linux, Java with Maven, Python, Go, micromamba,
+PostgreSQL, nftables, Chromium and 25 GB of free disk space. The exit code is 1 if a section fails or cannot run.
 
   --quick          a short trial, also with changes in the checkout; keeps no result, and never writes the page
   --data DIR       directory for data, whose disk is measured; default the current directory

@@ -21,13 +21,14 @@ const BESIDE_KAFKA = {
   omit: /floor|^goal$/,
   words: { 'Moldau, flushed': 'Moldau, sync', 'Kafka, flushed': 'Kafka, sync', 'Kafka, replicated': 'Kafka, no sync' },
 };
+const KAFKA_ROWS = 'warm,defaults,throughput-lz4,throughput-zstd,history-1,history-groups';
 const SHARDS = 'shards --rounds 5 --seconds 3 --warm-up 10';
 
 export const SECTIONS: readonly Section[] = [
   {
     name: 'kafka',
     runs: {
-      '': `--against kafka --flushed --kafka-flushed --rows warm,throughput-lz4,throughput-zstd,history-1 ${WARM}`,
+      '': `--against kafka --flushed --kafka-flushed --rows ${KAFKA_ROWS} ${WARM}`,
     },
     ...BESIDE_KAFKA,
     omit: /floor|^goal$|^processor.*(latency|lz4|zstd)/,
@@ -112,30 +113,7 @@ export const SECTIONS: readonly Section[] = [
       'controller-disk-hangs-broker-killed': 'its disk hangs, and a broker is killed',
     },
   },
-  {
-    name: 'jobs',
-    runs: { '': 'jobs --rounds 3 --seconds 2' },
-    quick: '--scenario plain --brokers 1 --rounds 1 --seconds 1',
-    omit: /^(delayed|ordered): p\d/,
-  },
-  {
-    name: 'single-jobs',
-    runs: { '': 'jobs --concurrency 1 --scenario plain --brokers 1 --rounds 3 --seconds 1' },
-    quick: '--rounds 1',
-    omit: /: p\d/,
-  },
-  {
-    name: 'clients',
-    runs: { '': 'clients --rounds 3 --seconds 3' },
-    quick: '--rounds 1 --seconds 1',
-    omit: /^ratio|^acknowledged|^consumed.*CPU/,
-    words: { moldau: '`@moldau/client`', 'CPU us/record': 'processor µs for each record' },
-  },
-  {
-    name: 'streams',
-    runs: { '': 'streams --warm-ups 6 --rounds 5' },
-    quick: 'count --records 20000 --warm-ups 0 --rounds 1',
-  },
+  { name: 'features', runs: { '': 'features' }, quick: 'cli.start --quick' },
   {
     name: 'search',
     runs: { '': 'search --records 5000000' },

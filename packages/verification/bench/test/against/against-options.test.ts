@@ -12,14 +12,14 @@ test('against options: other options override the values of --quick', () => {
   const options = againstOptions(['--against=none', '--rows', 'history,start', '--quick', '--rounds', '2']);
   expect(options.rivals).toEqual([]);
   // Rows have the order in which they are measured, not that of the option.
-  expect(options.rows.map(({ name }) => name)).toEqual(['start', 'history-1', 'history-10']);
+  expect(options.rows.map(({ name }) => name)).toEqual(['start', 'history-1', 'history-10', 'history-groups']);
   expect(options).toMatchObject({ rounds: 2, times: { historyBytes: 1.2e8 } });
 });
 
 test('against options: a name can stand for several rows', () => {
   const namesOf = (rows: string) => againstOptions(['--against=kafka', '--rows', rows]).rows.map(({ name }) => name);
   expect(namesOf('warm,throughput')).toEqual(['throughput', 'latency-1000']);
-  expect(namesOf('main')).toHaveLength(9);
+  expect(namesOf('main')).toHaveLength(10);
 });
 
 test('against options: the limit of the first warm-up follows --warm-up, unless it is given', () => {

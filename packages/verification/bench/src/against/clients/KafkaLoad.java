@@ -1,6 +1,7 @@
 import module java.base;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.Callback;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -74,6 +75,7 @@ public class KafkaLoad {
       case "latency" -> measureLatency();
       case "fill" -> fill();
       case "read" -> read();
+      case "readInGroups" -> readInGroups();
       default -> throw new IllegalArgumentException("unknown kind of load");
     }
   }
@@ -189,9 +191,7 @@ public class KafkaLoad {
         try (consumer) {
           while (over.getCount() > 0) {
             var records = consumer.poll(POLL);
-            long read = 0;
-            for (ConsumerRecord<byte[], byte[]> record : records) read += record.value().length;
-            bytes.addAndGet(read);
+            count(records);
             for (TopicPartition partition : records.partitions()) {
               if (consumer.position(partition) >= ends.get(partition) * READ_SHARE) consumer.seek(partition, 0);
             }
@@ -200,6 +200,43 @@ public class KafkaLoad {
       });
     }
     reportProgress();
+  }
+
+  /** Each reader is the only member of a group, and commits its offsets. All begin each pass over the topic together. */
+  private void readInGroups() throws Exception {
+    int groups = (int) number("readers");
+    Phaser pass = new Phaser(groups + 1);
+    client.put("auto.offset.reset", "earliest");
+    for (int i = 0; i < groups; i++) {
+      client.put("group.id", UUID.randomUUID().toString());
+      var consumer = new KafkaConsumer<>(client, new ByteArrayDeserializer(), new ByteArrayDeserializer());
+      consumer.subscribe(List.of(topic));
+      start(() -> {
+        try (consumer) {
+          while (consumer.assignment().isEmpty()) consumer.poll(POLL);
+          Map<TopicPartition, Long> ends = consumer.endOffsets(consumer.assignment());
+          while (pass.arriveAndAwaitAdvance() >= 0) {
+            for (TopicPartition partition : ends.keySet()) consumer.seek(partition, 0);
+            consumer.resume(ends.keySet());
+            while (over.getCount() > 0 && consumer.paused().size() < ends.size()) {
+              var records = consumer.poll(POLL);
+              count(records);
+              consumer.pause(records.partitions().stream().filter((each) -> consumer.position(each) >= ends.get(each) * READ_SHARE).toList());
+            }
+            if (over.getCount() == 0) pass.forceTermination();
+          }
+        }
+      });
+    }
+    // The lead-in begins when all have joined.
+    pass.awaitAdvance(pass.arriveAndDeregister());
+    reportProgress();
+  }
+
+  private void count(ConsumerRecords<byte[], byte[]> records) {
+    long read = 0;
+    for (ConsumerRecord<byte[], byte[]> record : records) read += record.value().length;
+    bytes.addAndGet(read);
   }
 
   /** Waits for the lead-in, and prints the progress until the load is over. Returns when its threads have ended. */

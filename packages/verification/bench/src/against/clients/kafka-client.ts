@@ -1,8 +1,9 @@
 import { existsSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import type { Rivals } from '../rivals.ts';
+import { installKcat, type Rivals } from '../rivals.ts';
 import { KafkaAdmin } from './kafka-admin.ts';
 import { latencies, progressIn } from './kafka-load-output.ts';
+import { produceWithKcat } from './kcat-load.ts';
 import {
   BATCH_BYTES,
   type Compression,
@@ -11,10 +12,12 @@ import {
   type LatencyLoad,
   LEAD_IN_MS,
   type LoadClient,
+  NoSuchLoadError,
   PARTITIONS,
   type ProduceLoad,
   producedBytesMax,
   RECORD_BYTES,
+  type ReadLoad,
   type Window,
 } from './load-client.ts';
 import type { LoadFields } from './load-process.ts';
@@ -65,6 +68,7 @@ export class KafkaClient implements LoadClient {
   }
 
   async produce(load: ProduceLoad, window: Window): Promise<void> {
+    if (load.isLibrdkafka) return await this.#produceWithKcat(load, window);
     await this.#measure(window, {
       kind: 'produce',
       topic: await this.#loadTopic(load.partitions),
@@ -98,8 +102,8 @@ export class KafkaClient implements LoadClient {
     await this.#run(fields, (records * RECORD_BYTES) / BYTES_PER_MS_MIN, () => undefined);
   }
 
-  async read({ topic }: FillLoad, readers: number, window: Window): Promise<void> {
-    await this.#measure(window, { kind: 'read', topic, readers, ...READER_SETTINGS });
+  async read({ topic, isGroups }: ReadLoad, readers: number, window: Window): Promise<void> {
+    await this.#measure(window, { kind: isGroups ? 'readInGroups' : 'read', topic, readers, ...READER_SETTINGS });
   }
 
   async validatesBatches(compression: Compression): Promise<boolean> {
@@ -128,6 +132,14 @@ export class KafkaClient implements LoadClient {
 
   untilInSync(topic: string): Promise<void> {
     return this.#admin.untilInSync(topic);
+  }
+
+  async #produceWithKcat({ partitions, recordBytes }: ProduceLoad, window: Window): Promise<void> {
+    const { bootstrap, listener, signal } = this.#options;
+    if (listener) throw new NoSuchLoadError('the load of librdkafka has no TLS and no login');
+    const [program, topic] = [await installKcat(signal), await this.#loadTopic(partitions)];
+    const lines = Buffer.from(`${payloadLines(PAYLOADS, recordBytes)}\n`);
+    await produceWithKcat({ program, bootstrap, topic, partitions, lines, recordBytes, signal }, window);
   }
 
   async #loadTopic(partitions: number): Promise<string> {

@@ -11,7 +11,7 @@ export interface LoadClient {
   /** Writes a number of records to a new topic, to be read or only stored. @throws DevError */
   fill(load: FillLoad): Promise<void>;
   /** Reads the filled topic with several readers at the same time. @throws DevError */
-  read(load: FillLoad, readers: number, window: Window): Promise<void>;
+  read(load: ReadLoad, readers: number, window: Window): Promise<void>;
   /** Returns whether the system refuses a compressed batch with fewer records than its header says. @throws DevError */
   validatesBatches(compression: Compression): Promise<boolean>;
   /** Creates topics with this number of partitions in total. @throws DevError */
@@ -51,6 +51,8 @@ export interface ProduceLoad {
   readonly batchBytes?: number | undefined;
   readonly compression?: Compression;
   readonly acks?: '1';
+  /** Whether `kcat -P` produces, with the defaults of librdkafka. */
+  readonly isLibrdkafka?: boolean;
   /** Time after which the producer commits its transaction and begins the next. */
   readonly transactionMs?: number;
 }
@@ -65,6 +67,11 @@ export interface LatencyLoad {
 export interface FillLoad {
   readonly topic: string;
   readonly records: number;
+}
+
+export interface ReadLoad extends FillLoad {
+  /** Whether each reader is a group, and all begin each pass over the topic together. Otherwise they drift apart. */
+  readonly isGroups?: boolean;
 }
 
 export interface Percentiles {

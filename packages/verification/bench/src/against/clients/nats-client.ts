@@ -12,6 +12,7 @@ import {
   type ProduceLoad,
   producedBytesMax,
   RECORD_BYTES,
+  type ReadLoad,
   type Window,
 } from './load-client.ts';
 import { natsMessagesPerSecond, natsPercentiles } from './nats-tool-output.ts';
@@ -54,7 +55,7 @@ export class NatsClient extends PartialClient {
   }
 
   async produce({ recordBytes, ...load }: ProduceLoad, window: Window): Promise<void> {
-    const isPlain = load.acks === undefined && load.compression === undefined && load.transactionMs === undefined;
+    const isPlain = (load.acks ?? load.compression ?? load.transactionMs ?? load.isLibrdkafka) === undefined;
     const hasUsualBatches = load.batchBytes === undefined || load.batchBytes === BATCH_BYTES;
     if (!isPlain || !hasUsualBatches || load.partitions !== PARTITIONS) throw new NoSuchLoadError();
     const lasting = (ms: number, perSecond: number): number =>
@@ -90,7 +91,8 @@ export class NatsClient extends PartialClient {
   }
 
   /** Reads the stream once, however long that takes. */
-  override async read({ records }: FillLoad, readers: number, window: Window): Promise<void> {
+  override async read({ records, isGroups }: ReadLoad, readers: number, window: Window): Promise<void> {
+    if (isGroups) throw new NoSuchLoadError();
     const bytes = records * RECORD_BYTES * readers;
     const counts = ['--msgs', String(records), '--clients', String(readers), '--size', String(RECORD_BYTES)];
     window.onProgress({ bytes: 0, elapsedMs: 0 });

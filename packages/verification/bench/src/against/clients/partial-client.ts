@@ -5,6 +5,7 @@ import {
   type LoadClient,
   NoSuchLoadError,
   type ProduceLoad,
+  type ReadLoad,
   type Window,
 } from './load-client.ts';
 
@@ -22,7 +23,7 @@ export abstract class PartialClient implements LoadClient {
     return refuse();
   }
 
-  read(_load: FillLoad, _readers: number, _window: Window): Promise<void> {
+  read(_load: ReadLoad, _readers: number, _window: Window): Promise<void> {
     return refuse();
   }
 

@@ -6,6 +6,7 @@ import { historyRow, latencyRow, throughputRow } from './warm-rows.ts';
 const MANY_PARTITIONS = 1_000;
 const PACED = { recordsPerSecond: 1_000, partitions: PARTITIONS, consumers: 0 };
 const AS_KAFKA = { throughput: 1 };
+const AHEAD = { throughput: 1.25 };
 
 /** The load of a cluster's first warm-up. */
 export const THROUGHPUT: Row = {
@@ -23,7 +24,8 @@ const MAIN: readonly Row[] = [
   THROUGHPUT,
   { ...latencyRow('latency-1000', 'latency at 1000 records/s', PACED, { p50: 1, p99: 1 }), hasFloor: true },
   latencyRow('latency-10000', 'latency at 10000 records/s', { ...PACED, recordsPerSecond: 10_000 }, { p99: 1 }),
-  throughputRow('throughput-defaults', "the client's defaults", { batchBytes: undefined }, AS_KAFKA),
+  throughputRow('throughput-defaults', "Java's defaults", { batchBytes: undefined }, AS_KAFKA),
+  throughputRow('throughput-librdkafka', "librdkafka's defaults", { batchBytes: undefined, isLibrdkafka: true }, AHEAD),
   throughputRow('throughput-100b', 'records of 100 bytes', { recordBytes: 100 }, AS_KAFKA),
   throughputRow('throughput-lz4', 'lz4', { compression: 'lz4' }, AS_KAFKA),
   throughputRow('throughput-zstd', 'zstd', { compression: 'zstd' }, AS_KAFKA),
@@ -39,6 +41,7 @@ export const ROWS: readonly Row[] = [
   START,
   ...MAIN,
   historyRow(10),
+  historyRow(8, AHEAD, true),
   throughputRow(
     'throughput-batches',
     'one partition, batches of 250 KiB',
@@ -62,5 +65,6 @@ export const ROWS: readonly Row[] = [
 export const ROW_GROUPS: ReadonlyMap<string, readonly string[]> = new Map([
   ['main', MAIN.map(({ name }) => name)],
   ['warm', ['throughput', 'latency-1000']],
-  ['history', ['history-1', 'history-10']],
+  ['history', ['history-1', 'history-10', 'history-groups']],
+  ['defaults', ['throughput-defaults', 'throughput-librdkafka']],
 ]);

@@ -49,7 +49,8 @@ export function throughputRow(name: string, what: string, change: Partial<Produc
     producedBytes: ({ durationMs }) => producedBytesMax(durationMs),
     measure: async ({ cluster, meter }) => {
       await cluster.client.produce(load, meter);
-      const total = meter.total();
+      // The meter knows only the process of Java's client.
+      const total = { ...meter.total(), ...(load.isLibrdkafka && { clientSeconds: 0 }) };
       return [megabytesPerSecond(total), brokerMegabytes(cluster), ...processorValues(total)];
     },
   };
@@ -71,9 +72,9 @@ export function latencyRow(name: string, what: string, load: LatencyLoad, goals:
   };
 }
 
-export function historyRow(readers: number, goals: Goals = {}): Row {
-  const name = `history-${readers}`;
-  const what = `reading history, consumers: ${readers}`;
+export function historyRow(readers: number, goals: Goals = {}, isGroups = false): Row {
+  const name = `history-${isGroups ? 'groups' : readers}`;
+  const what = `reading history, ${isGroups ? 'groups at nearly the same offsets' : 'consumers'}: ${readers}`;
   return {
     name,
     cluster: 'warm',
@@ -82,7 +83,7 @@ export function historyRow(readers: number, goals: Goals = {}): Row {
     prepare: ({ cluster, times }) => cluster.client.fill(fillOf(name, times.historyBytes)),
     producedBytes: ({ historyBytes }) => historyBytes,
     measure: async ({ cluster, times, meter }) => {
-      await cluster.client.read(fillOf(name, times.historyBytes), readers, meter);
+      await cluster.client.read({ ...fillOf(name, times.historyBytes), isGroups }, readers, meter);
       return [megabytesPerSecond(meter.total()), ...processorValues(meter.total())];
     },
   };
