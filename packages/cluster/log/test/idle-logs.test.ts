@@ -5,6 +5,7 @@ import { LogWriter } from '../src/partition/log-writer.ts';
 import { hosted, ReplicaLog } from '../src/partition/replica-log.ts';
 import { COMPACTED, LIMITS } from './compaction/compaction-world.ts';
 import { appended, batchOf, LogWorld, PATH, readAll, SMALL, SMALL_LOG, TOPIC } from './log-world.ts';
+import { endTransaction, send } from './transactions/transaction-world.ts';
 
 /** More than two pages of the checkpoint. */
 const LOG_COUNT = 600;
@@ -56,7 +57,7 @@ describe('idle logs', () => {
     expect([again.verdict, again.damaged]).toEqual(['damaged', [log.name]]);
   });
 
-  test('checkpoints, retention, the cleaner and the metrics visit only the log that changes', async () => {
+  test('checkpoints, retention, the cleaner and monitoring visit only the log that changes', async () => {
     const world = new LogWorld(3);
     const directory = await created(world, LOG_COUNT, { ...COMPACTED, retentionMs: 1e9 });
     directory.startCompaction(() => LIMITS);
@@ -65,6 +66,8 @@ describe('idle logs', () => {
     const passes = async (): Promise<void> => {
       directory.applyRetention();
       directory.samples();
+      directory.topicSizes();
+      directory.unstableLogs();
       await world.pass(SMALL.checkpointMs + 1_000);
     };
     await passes();
@@ -84,6 +87,45 @@ describe('idle logs', () => {
     expect(sampleOf(directory, 'size_bytes')).toBe(4 * batch().length);
     await world.settle(directory.delete(TOPIC, 1));
     expect(sampleOf(directory, 'size_bytes')).toBe(2 * batch().length);
+  });
+
+  test('the size of a topic follows appends, retention, new copies and deletions', async () => {
+    const world = new LogWorld(10);
+    const directory = await created(world, 3, { ...SMALL_LOG, retentionBytes: 1 });
+    const sizes = () => [...directory.topicSizes()].map(([id, each]) => [id, each.sizeBytes, each.partitions]);
+    expect(sizes()).toEqual([[TOPIC, 0, [0, 1, 2]]]);
+    const log = logOf(directory, 1);
+    for (let round = 0; round < 3; round++) {
+      appended(log, batchOf([LARGE]));
+      await world.pass(SMALL.checkpointMs + 1_000);
+    }
+    const fullBytes = 3 * batchOf([LARGE]).length;
+    expect(sizes()).toEqual([[TOPIC, fullBytes, [0, 1, 2]]]);
+    log.setHighWatermark(3);
+    directory.applyRetention();
+    await world.pass(SMALL.checkpointMs + 1_000);
+    expect(log.sizeBytes).toBeLessThan(fullBytes);
+    await world.settle(directory.beginNewCopy(log, 0));
+    expect(sizes()).toEqual([[TOPIC, log.sizeBytes, [0, 1, 2]]]);
+    await world.settle(directory.replaceWithNewCopy(log));
+    await world.settle(directory.delete(TOPIC, 0));
+    expect(sizes()).toEqual([[TOPIC, 0, [2, 1]]]);
+    for (const partition of [1, 2]) await world.settle(directory.delete(TOPIC, partition));
+    expect(sizes()).toEqual([]);
+  });
+
+  test('a log is unstable while an open transaction has records below its high watermark', async () => {
+    const world = new LogWorld(11);
+    const directory = await created(world, 2, SMALL_LOG);
+    const log = logOf(directory, 1);
+    const sender = { producerId: 7, producerEpoch: 0 };
+    send(log, sender, 0);
+    expect(directory.unstableLogs()).toHaveLength(0);
+    log.setHighWatermark(1);
+    expect(directory.unstableLogs().map(({ name }) => name.partition)).toEqual([1]);
+    endTransaction(log, sender, 'commit');
+    log.setHighWatermark(2);
+    expect(directory.unstableLogs()).toHaveLength(0);
   });
 
   test('a high watermark that alone has changed reaches the checkpoint', async () => {

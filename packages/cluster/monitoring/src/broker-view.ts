@@ -67,8 +67,6 @@ export interface ControllerLink {
 }
 
 interface Replicas {
-  /** Returns the replicas that the broker leads. */
-  led(): Iterable<Replica>;
   get(topicId: TopicId, partition: PartitionId): Replica | undefined;
   /** Returns the traffic since the broker started, by the name of the topic. */
   topicCounters(): ReadonlyMap<string, TopicCounters>;
@@ -94,15 +92,21 @@ export interface TopicCounters {
   readonly bytesOut: number;
 }
 
-interface DataDirectory {
+export interface DataDirectory {
   readonly path: string;
   readonly isWaitingForSpace: boolean;
   /** Returns the space of the disk, if it is known. `roomBytes` can be written before records are rejected. */
   space(): (DiskSpace & { readonly roomBytes: number }) | undefined;
-  logs(): Iterable<{
-    readonly name: { readonly topicId: TopicId; readonly partition: PartitionId };
-    readonly sizeBytes: number;
-  }>;
+  logs(): Iterable<Log>;
+  get(topicId: TopicId, partition: PartitionId): Log | undefined;
+  topicSizes(): ReadonlyMap<TopicId, { readonly sizeBytes: number; readonly partitions: readonly PartitionId[] }>;
+  /** Returns the logs in which an open transaction keeps records from consumers. */
+  unstableLogs(): readonly Log[];
+}
+
+interface Log {
+  readonly name: { readonly topicId: TopicId; readonly partition: PartitionId };
+  readonly sizeBytes: number;
 }
 
 /** The consumer groups that the broker coordinates. */

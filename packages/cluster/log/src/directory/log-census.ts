@@ -1,5 +1,7 @@
-import type { Timer, Timers } from '@moldau/base';
+import type { Timer, Timers, TopicId } from '@moldau/base';
 import type { HostedLog } from '../partition/hosted-log.ts';
+import { isNewCopy } from './replica-directory.ts';
+import { type TopicSize, TopicSizes } from './topic-sizes.ts';
 
 /**
  * When `UPDATE_LOGS` logs have changed, {@link LogCensus} updates its lists of logs after `UPDATE_DELAY_MS`. Otherwise
@@ -16,7 +18,7 @@ export interface LogTotals {
 }
 
 /**
- * Tracks which logs of a data directory have work for checkpoints, retention, compaction and metrics, so that none of
+ * Tracks which logs of a data directory have work for checkpoints, retention, compaction and monitoring, so that none of
  * these tasks visits an idle log. Each log reports its changes, which costs one insertion into a set. The lists of logs
  * are updated when a task asks for one, and soon after many logs have changed.
  */
@@ -33,6 +35,8 @@ export class LogCensus {
   /** The size and the producer count that each non-empty log has added to `#totals`. */
   readonly #counted = new Map<HostedLog, LogTotals>();
   readonly #totals: LogTotals = { sizeBytes: 0, producerCount: 0 };
+  readonly #topicSizes = new TopicSizes();
+  readonly #unstable = new Set<HostedLog>();
 
   constructor(timers: Timers) {
     this.#timers = timers;
@@ -49,8 +53,8 @@ export class LogCensus {
     const { sizeBytes, producerCount } = this.#counted.get(log) ?? NOTHING;
     this.#totals.sizeBytes -= sizeBytes;
     this.#totals.producerCount -= producerCount;
-    for (const logs of [this.#changed, this.#unsaved, this.#compactable, this.#retentionDueMs, this.#counted])
-      logs.delete(log);
+    for (const logs of [this.#changed, this.#unsaved, this.#compactable, this.#unstable]) logs.delete(log);
+    for (const values of [this.#retentionDueMs, this.#counted, this.#topicSizes]) values.delete(log);
   }
 
   /** Cancels the pending update of the lists. Call this after the last change of a log. */
@@ -81,6 +85,18 @@ export class LogCensus {
   get totals(): Readonly<LogTotals> {
     this.#update();
     return this.#totals;
+  }
+
+  /** The sizes of the topics, without new copies. */
+  get topics(): ReadonlyMap<TopicId, TopicSize> {
+    this.#update();
+    return this.#topicSizes.topics;
+  }
+
+  /** The logs whose last stable offset lies below their high watermark. */
+  get unstable(): ReadonlySet<HostedLog> {
+    this.#update();
+    return this.#unstable;
   }
 
   /**
@@ -124,6 +140,11 @@ export class LogCensus {
       const before = this.#counted.get(log) ?? NOTHING;
       this.#totals.sizeBytes += sizeBytes - before.sizeBytes;
       this.#totals.producerCount += producerCount - before.producerCount;
+      const isServed = !log.isClosed && !isNewCopy(log);
+      if (isServed) this.#topicSizes.set(log, sizeBytes);
+      else this.#topicSizes.delete(log);
+      if (isServed && log.forBroker.lastStableOffset < log.highWatermark) this.#unstable.add(log);
+      else this.#unstable.delete(log);
       if (sizeBytes > 0 || producerCount > 0) {
         this.#counted.set(log, { sizeBytes, producerCount });
         this.schedule(log, Number.NEGATIVE_INFINITY);

@@ -45,6 +45,7 @@ import { NewCopies } from './new-copies.ts';
 import { isNewCopy, newCopyName, replicaDirectoryName } from './replica-directory.ts';
 import { Scrubber } from './scrubber.ts';
 import { Strays } from './strays.ts';
+import type { TopicSize } from './topic-sizes.ts';
 import { type DirectoryVerdict, UnreportedVerdict, worseVerdict } from './verdict.ts';
 
 /** The limit for the numbers that a data directory gives to its logs. The checkpoint stores the next one in 32 bits. */
@@ -226,6 +227,16 @@ export class LogDirectory {
 
   *logs(): Iterable<PartitionLog> {
     for (const log of this.#logs.values()) yield log.forBroker;
+  }
+
+  /** Returns the size of each topic in this directory. It visits no idle log. */
+  topicSizes(): ReadonlyMap<TopicId, TopicSize> {
+    return this.#core.census.topics;
+  }
+
+  /** Returns the logs in which an open transaction keeps records from consumers. It visits no idle log. */
+  unstableLogs(): PartitionLog[] {
+    return Array.from(this.#core.census.unstable, (log) => log.forBroker);
   }
 
   /**

@@ -1,12 +1,13 @@
-import { counted, getOrCreate, type Offset, type Ports, type ProducerId } from '@moldau/base';
+import { counted, type Offset, type Ports, type ProducerId } from '@moldau/base';
 import { OFFSETS_TOPIC, TRANSACTIONS_TOPIC } from '@moldau/coordinators';
-import { bySeverity, normalWaitMs, partitionOf, topicByName, topicConfig } from '@moldau/metadata';
+import { bySeverity, normalWaitMs, topicByName, topicConfig } from '@moldau/metadata';
 import type { BlockedPartition, Findings, FindTransactionsResponse } from '@moldau/proto';
 import type { BrokerView, Replica } from '../broker-view.ts';
 import type { ReportsView } from '../reports/broker-reports.ts';
 import type { OwnMeasurements, SeriesView } from '../series/series-view.ts';
 import type { BrokerTimeline } from '../timeline/broker-timeline.ts';
-import { DiskRules, type TopicOnDisk } from './disk-rules.ts';
+import { DiskRules } from './disk-rules.ts';
+import { DiskTopics } from './disk-topics.ts';
 import { GroupWatch } from './group-watch.ts';
 import { JobLossRules } from './job-loss-rules.ts';
 import { stalledDiskProblems } from './stalled-disks.ts';
@@ -53,9 +54,7 @@ export class OwnFindings {
   readonly #parts: WatchedParts;
   readonly #groups: GroupWatch;
   readonly #jobLosses = new JobLossRules();
-  #disks = new Map<string, DiskRules>();
-  /** The size of each replica that a reassignment was adding at the last sample. */
-  #addedBytes = new Map<string, number>();
+  #disks = new Map<string, { readonly rules: DiskRules; readonly topics: DiskTopics }>();
   /** The first offset of the oldest open transaction of each partition, and when it was first seen. */
   #open = new Map<Replica, { readonly offset: Offset; readonly seenMs: number }>();
   #last: { readonly nowMs: number; readonly shards: ReadonlySet<number>; readonly skipped: number } | undefined;
@@ -80,7 +79,9 @@ export class OwnFindings {
     this.#jobLosses.step({ queues, nowMs, wallMs: ports.clock.wallMs(), configOf });
     const before = this.#open;
     this.#open = new Map();
-    for (const partition of broker.replicas.led()) {
+    for (const { name } of broker.directories.online.flatMap((directory) => directory.unstableLogs())) {
+      const partition = broker.replicas.get(name.topicId, name.partition);
+      if (partition?.leader === undefined) continue;
       const { lastStableOffset: offset, highWatermark } = partition;
       const known = before.get(partition);
       if (offset < highWatermark)
@@ -134,7 +135,7 @@ export class OwnFindings {
     ];
     return {
       problems: [
-        ...[...this.#disks.values()].flatMap(({ problem }) => problem ?? []),
+        ...[...this.#disks.values()].flatMap(({ rules }) => rules.problem ?? []),
         ...stalledDiskProblems(broker),
         ...broker.budgets.problems(),
         ...broker.strays.problems(),
@@ -195,42 +196,20 @@ export class OwnFindings {
     const { ports, broker, series } = this.#parts;
     const before = this.#disks;
     this.#disks = new Map();
-    const [image, addedBefore] = [broker.image(), this.#addedBytes];
-    this.#addedBytes = new Map();
     for (const directory of broker.directories.online) {
       const [path, space] = [directory.path, directory.space()];
       if (space === undefined) continue;
-      const topics = new Map<
-        string,
-        Pick<TopicOnDisk, 'config'> & { bytes: number; copiedBytes: number; partitions: number[] }
-      >();
-      for (const { name, sizeBytes } of directory.logs()) {
-        const replica = broker.replicas.get(name.topicId, name.partition);
-        if (replica === undefined) continue;
-        const topic = getOrCreate(topics, replica.topic, () => ({
-          bytes: 0,
-          copiedBytes: 0,
-          partitions: [],
-          config: replica.config,
-        }));
-        topic.bytes += sizeBytes;
-        topic.partitions.push(name.partition);
-        const key = `${path} ${name.topicId} ${name.partition}`;
-        const isAdded = partitionOf(image, name.topicId, name.partition)?.addingReplicas.includes(broker.nodeId);
-        if (isAdded) this.#addedBytes.set(key, sizeBytes);
-        if (isAdded || addedBefore.has(key)) topic.copiedBytes += Math.max(0, sizeBytes - (addedBefore.get(key) ?? 0));
-      }
-      const rules = before.get(path) ?? new DiskRules();
-      rules.step({
+      const disk = before.get(path) ?? { rules: new DiskRules(), topics: new DiskTopics(broker.nodeId) };
+      disk.rules.step({
         ...space,
         isWaitingForSpace: directory.isWaitingForSpace,
         nodeId: broker.nodeId,
         path,
         wallMs: ports.clock.wallMs(),
         stepMs: series.stepMs,
-        topics,
+        topics: disk.topics.next(directory, broker.image()),
       });
-      this.#disks.set(path, rules);
+      this.#disks.set(path, disk);
     }
   }
 }
