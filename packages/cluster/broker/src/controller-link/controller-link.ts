@@ -6,6 +6,7 @@ import {
   type Ports,
   RequestError,
   type RpcChannel,
+  type RpcConnectOptions,
   RpcError,
   sleep,
   type UnaryMethod,
@@ -108,11 +109,11 @@ export class ControllerLink {
     return active === undefined ? this.#addresses : [active, ...this.#addresses.filter((each) => each !== active)];
   }
 
-  channel(address: string, purpose: string): RpcChannel {
+  channel(address: string, purpose: string, options?: Pick<RpcConnectOptions, 'isLean'>): RpcChannel {
     const key = `${purpose} ${address}`;
     let channel = this.#channels.get(key);
     if (channel === undefined) {
-      channel = this.#ports.rpc.connect(address, { purpose, clientId: this.#clientId });
+      channel = this.#ports.rpc.connect(address, { purpose, clientId: this.#clientId, ...options });
       this.#channels.set(key, channel);
     }
     return channel;

@@ -216,7 +216,10 @@ export class Registration {
       this.#session = new HeartbeatSession({
         clock: this.#clock,
         timers: this.#timers,
-        open: (events) => this.#link.channel(controller.address, 'heartbeat').open(ControllerService.heartbeat, events),
+        open: (events) =>
+          this.#link
+            .channel(controller.address, 'heartbeat', { isLean: true })
+            .open(ControllerService.heartbeat, events),
         request: (beat) =>
           HeartbeatRequest.create({
             brokerId: this.#brokerId,

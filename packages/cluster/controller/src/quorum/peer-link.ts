@@ -98,7 +98,7 @@ export class PeerLink {
   }
 
   #connect(): RpcChannel {
-    return this.#rpc.connect(this.address, { purpose: 'quorum', clientId: this.#options.clientId });
+    return this.#rpc.connect(this.address, { purpose: 'quorum', clientId: this.#options.clientId, isLean: true });
   }
 
   #dial(nowMs: number): RpcStream<QuorumMessage> | undefined {

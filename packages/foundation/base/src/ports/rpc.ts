@@ -261,7 +261,7 @@ export interface RpcConnectOptions {
   /** Returns the node that a call or stream is meant for. It overrides `isLean`. */
   readonly expected?: (() => NodeIdentity) | undefined;
   /**
-   * For streams of services for nodes that carry many bytes. Each gets a connection of its own, which copies less. The
+   * For lasting streams of services for nodes. Each gets a connection of its own, on which a message costs less. The
    * memory of a received message is then only lent: its byte fields are valid until `onMessage` returns. It cannot be
    * combined with `authorization`.
    */

@@ -62,7 +62,8 @@ export class GrpcChannel implements RpcChannel {
   readonly #credentials: DialCredentials;
   readonly #callOptions: CallOptions;
   readonly #dialMsMax: number;
-  readonly #isLean: boolean;
+  /** Becomes false when the peer turns out to be a proxy, so that later streams dial only once. */
+  #isLean: boolean;
   readonly #onNotLean: (() => void) | undefined;
   /** Functions that cancel the open calls and streams. */
   readonly #open = new Set<() => void>();
@@ -161,6 +162,7 @@ export class GrpcChannel implements RpcChannel {
 
   #leanCall(path: string, events: ClientCallEvents): ClientCall {
     const otherwise = (): ClientCall => {
+      this.#isLean = false;
       this.#onNotLean?.();
       return this.#grpcJsCall(path, events);
     };

@@ -119,7 +119,7 @@ function open(address: string, method = ECHO) {
     onReady: () => undefined,
     onClose: closed.resolve,
   });
-  return { stream, heard, closed: closed.promise };
+  return { channel, stream, heard, closed: closed.promise };
 }
 
 function prefixed(message: Buffer): Buffer {
@@ -191,7 +191,7 @@ test('lean connections: another implementation of HTTP/2 reads both directions a
   session.destroy();
 });
 
-test('lean connections: a stream to a server of grpc-js goes through grpc-js, and the log says so', async () => {
+test('lean connections: a stream to a server of grpc-js goes through grpc-js, and the log says so once', async () => {
   const server = new GrpcJsServer();
   const same = (message: Buffer) => message;
   server.register(
@@ -205,13 +205,16 @@ test('lean connections: a stream to a server of grpc-js goes through grpc-js, an
   const port = await new Promise((resolve) =>
     server.bindAsync('127.0.0.1:0', ServerCredentials.createInsecure(), (_, bound) => resolve(bound)),
   );
-  const { stream, heard } = open(`127.0.0.1:${port}`);
+  const { channel, stream, heard } = open(`127.0.0.1:${port}`);
   const sent = vi.fn();
   stream.send(Buffer.from('a'));
   stream.send(Buffer.from('b'), sent);
   await expect.poll(() => heard.map(String)).toEqual(['a', 'b']);
   expect(sent).toHaveBeenCalledOnce();
-  expect(logged).toEqual([NOT_LEAN]);
+  const later = await new Promise<Uint8Array>((onMessage) =>
+    channel.open(ECHO, { onMessage, onReady: () => undefined, onClose: () => undefined }).send(Buffer.from('c')),
+  );
+  expect([Buffer.from(later).toString(), logged]).toEqual(['c', [NOT_LEAN]]);
 });
 
 test('lean connections: a service for clients is not served', async () => {
