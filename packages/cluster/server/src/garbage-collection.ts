@@ -1,9 +1,10 @@
 import { getHeapStatistics, setFlagsFromString } from 'node:v8';
 
 /** A heap below this size may double between two full collections. For a larger one that would take too much memory. */
-const SMALL_HEAP_BYTES_MAX = 80 * 1024 * 1024;
+const SMALL_HEAP_BYTES_MAX = 256 * 1024 * 1024;
 const HEAP_CHECK_MS = 5000;
-const COLLECTION_INTERVAL_MS = 30_000;
+/** The time between two full collections of a heap up to this size. A larger one takes longer to collect, and waits longer. */
+const COLLECTION_INTERVAL = { ms: 30_000, heapBytes: 60 * 1024 * 1024 } as const;
 const GROWTH_PERCENT = { min: 30, max: 100 } as const;
 
 /**
@@ -35,16 +36,17 @@ export function scavengeAlone(): void {
 
 /**
  * Makes all objects begin in the space for new ones. Once V8 has seen those of one line of code survive, it would put
- * later ones among the old objects, where only a full collection frees them. A decoder of large messages is such code.
- * A new active controller gets the events that it lacks from each broker, and keeps only one copy.
+ * later ones among the old objects, where only a full collection frees them. One burst is enough for that:
+ * the requests that wait in a busy broker, or the events that a new active controller gets from each broker.
  */
 export function allocateAllYoung(): void {
   setFlagsFromString('--no-allocation-site-pretenuring');
 }
 
 /**
- * Lets a small heap grow by what it gains in {@link COLLECTION_INTERVAL_MS} before the next full collection. V8 would allow
- * it a third more, because it spends little of its time on them. But each one delays all acknowledgements by 10 to 20 ms.
+ * Lets a small heap grow by what it gains in {@link COLLECTION_INTERVAL} before the next full collection. V8 would allow
+ * it a tenth to a third more, because it spends little of its time on them. But each one delays all acknowledgements: by
+ * 10 to 20 ms, and with 10,000 partitions and no free core by 300 ms.
  * Under a light load, more room would only keep garbage for minutes.
  */
 export function collectSmallHeapRarely(): void {
@@ -67,7 +69,8 @@ export class HeapGrowth {
     const bytes = heapBytes + externalBytes;
     // If the memory has shrunk, a collection has hidden the gain.
     if (bytes > this.#lastBytes) {
-      const needed = 100 * (1 - this.#lastBytes / bytes) * (COLLECTION_INTERVAL_MS / HEAP_CHECK_MS);
+      const intervalMs = COLLECTION_INTERVAL.ms * Math.max(1, heapBytes / COLLECTION_INTERVAL.heapBytes);
+      const needed = 100 * (1 - this.#lastBytes / bytes) * (intervalMs / HEAP_CHECK_MS);
       const smoothed = (3 * this.#percent + needed) / 4;
       this.#percent = Math.min(Math.max(smoothed, GROWTH_PERCENT.min), GROWTH_PERCENT.max);
     }

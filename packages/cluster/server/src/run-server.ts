@@ -123,12 +123,12 @@ async function runProcess(
   collectByAllMemory();
   scavengeAlone();
   freeCompilerMemoryEarly();
+  allocateAllYoung();
   try {
     const read = await readConfig(options);
     const { config } = read;
     // A controller acknowledges no records, and would keep its garbage for half an hour.
     if (config.roles.has('broker')) collectSmallHeapRarely();
-    else allocateAllYoung();
     const logThreshold: LogThreshold = { level: config.settings.text('log.level') as LogLevel };
     const logger = pinoLogger({ level: logThreshold, ...output }).child({ node: config.nodeId });
     stopOnBugs(logger);

@@ -19,6 +19,12 @@ test('heap growth: a heavy load lets the heap double, also across collections', 
 });
 
 test('heap growth: V8 decides for a large heap', () => {
-  expect(percentAfter([80], 160)).toBe(0);
-  expect(percentAfter(LIGHT_LOAD, 110)).toBe(0);
+  expect(percentAfter([80], 512)).toBe(0);
+  expect(percentAfter(LIGHT_LOAD, 350)).toBe(0);
+});
+
+test('heap growth: the heap of many partitions is collected more rarely than a small one', () => {
+  const load = Array.from({ length: 20 }, (_, check) => 6 * check);
+  expect(percentAfter(load, 60)).toBe(30);
+  expect(percentAfter(load, 180)).toBeGreaterThan(35);
 });
