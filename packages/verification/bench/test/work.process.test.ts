@@ -46,6 +46,21 @@ const BATCH_BOUNDS: readonly Bound[] = [
     : []),
 ];
 
+/** Limits for a request with one record of 1 KiB. */
+const SMALL_BOUNDS: readonly Bound[] = [
+  {
+    what: 'writes and syncs of files',
+    leader: 1,
+    follower: 1,
+    of: ({ fileWrites, fileSyncs }) => fileWrites + fileSyncs,
+  },
+  { what: 'writes to sockets', leader: 5, follower: 1, of: ({ socketWrites }) => socketWrites },
+  // Most belong to the flush.
+  { what: 'promises', leader: 33, follower: 27, of: ({ promises }) => promises },
+  // One ends each turn. A leader also delays the high watermark for each follower, and may set those two timers twice.
+  { what: 'timers', leader: 8, follower: 2, of: ({ timers }) => timers },
+];
+
 /**
  * Maximum number of full collections for each GB produced, in the leader and one follower together. Normal are 0 to
  * 100. About 600 occur if buffers are neither released early nor counted as memory in use. If only one of the two is
@@ -99,16 +114,20 @@ afterAll(async () => {
   rmSync(data, { recursive: true, maxRetries: 20, retryDelay: 100 });
 });
 
-test('work of a batch: it is copied, written and sent no more often than necessary', async () => {
+test.each([
+  ['a batch: it is copied, written and sent no more often than necessary', BATCH, BATCH_BOUNDS, medianRise],
+  ['a small request: it takes no more steps than necessary', batchOf(1024), SMALL_BOUNDS, leastRise],
+])('work of %s', async (_, batch, allBounds, usualRise) => {
   const works = [await workSoFar()];
-  await produceBatches(BATCHES, producers.slice(0, 1), async () => {
+  const acknowledged = async (): Promise<void> => {
     await delay(BATCH_ENDS_MS);
     works.push(await workSoFar());
-  });
+  };
+  await produceBatches(BATCHES, producers.slice(0, 1), acknowledged, batch);
   const tooMuch: string[] = [];
-  for (const { what, of, ...bounds } of BATCH_BOUNDS) {
+  for (const { what, of, ...bounds } of allBounds) {
     for (const role of ['leader', 'follower'] as const) {
-      const found = medianRise(works.map((work) => of(work[role])));
+      const found = usualRise(works.map((work) => of(work[role])));
       expect(found, `${what} of a ${role} are counted`).toBeGreaterThan(0);
       if (found > bounds[role]) tooMuch.push(`a ${role} has ${found.toFixed(2)} ${what}, ${bounds[role]} are allowed`);
     }
@@ -180,8 +199,17 @@ async function collectionsSoFar(): Promise<number> {
  * Returns the median increase from one count to the next. Heartbeats and checkpoints increase only some of the counts.
  */
 function medianRise(counts: readonly number[]): number {
-  const rises = counts.slice(1).map((count, index) => count - (counts[index] ?? 0));
+  const rises = risesOf(counts);
   return rises.sort((left, right) => left - right)[rises.length >> 1] ?? 0;
+}
+
+/** Periodic work sets timers so often that on a busy machine it would raise the median too. */
+function leastRise(counts: readonly number[]): number {
+  return Math.min(...risesOf(counts));
+}
+
+function risesOf(counts: readonly number[]): number[] {
+  return counts.slice(1).map((count, index) => count - (counts[index] ?? 0));
 }
 
 function batchOf(valueBytes: number): Uint8Array {

@@ -52,10 +52,13 @@ function wakeUps(pids: readonly number[]): Figures {
 
 async function work(pids: readonly number[]): Promise<Figures> {
   const nodes = await Promise.all(pids.map(workCountsOf));
-  const kibOf = (name: keyof WorkCounts): number => nodes.reduce((sum, counts) => sum + counts[name], 0) / KIB;
+  const sumOf = (name: keyof WorkCounts): number => nodes.reduce((sum, counts) => sum + counts[name], 0);
+  const kibOf = (name: keyof WorkCounts): number => sumOf(name) / KIB;
   return new Map([
     ['allocated buffers, KiB', kibOf('allocatedBytes')],
     ['allocated objects, KiB', kibOf('heapBytes')],
     ['copied, KiB', kibOf('copiedBytes')],
+    ['promises', sumOf('promises')],
+    ['timers', sumOf('timers')],
   ]);
 }

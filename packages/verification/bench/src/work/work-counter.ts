@@ -4,7 +4,7 @@ import { syncBuiltinESMExports } from 'node:module';
 import { createServer, Socket } from 'node:net';
 import { constants, type PerformanceEntry, PerformanceObserver } from 'node:perf_hooks';
 import { Duplex } from 'node:stream';
-import { GCProfiler, getHeapStatistics } from 'node:v8';
+import { GCProfiler, getHeapStatistics, promiseHooks } from 'node:v8';
 import { isMainThread } from 'node:worker_threads';
 import { counterAddress, type WorkCounts } from './work-counts.ts';
 
@@ -15,6 +15,8 @@ const counts: WorkCounts = {
   allocatedBytes: 0,
   copiedBytes: 0,
   heapBytes: 0,
+  promises: 0,
+  timers: 0,
   fileWrites: 0,
   fileSyncs: 0,
   systemCalls: 0,
@@ -63,6 +65,8 @@ globalThis.Uint8Array = new Proxy(Uint8Array, {
     return bytes;
   },
 });
+
+for (const name of ['setTimeout', 'setImmediate']) watch(globalThis, name, () => counts.timers++);
 
 // Node does not export the class of its file handles.
 const file = await open(process.execPath);
@@ -115,6 +119,7 @@ function systemCalls(): number {
 
 if (isMainThread) {
   collections.start();
+  promiseHooks.onInit(() => void counts.promises++);
   createServer((socket) => {
     askers.add(socket);
     counts.heapBytes = heapBytes();

@@ -11,6 +11,9 @@ export interface WorkCounts {
   copiedBytes: number;
   /** Size of the objects that were allocated in V8's heap, including those of the counter. */
   heapBytes: number;
+  promises: number;
+  /** Calls of `setTimeout` and `setImmediate`. */
+  timers: number;
   fileWrites: number;
   fileSyncs: number;
   /** Calls that read or write anything, of all threads, as Linux counts them. 0 on other systems. */
