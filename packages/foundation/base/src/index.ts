@@ -138,6 +138,7 @@ export {
 export { TokenBucket } from './token-bucket.ts';
 export { type TopicCompaction, topicCompaction } from './topic-compaction.ts';
 export { topicNameProblem } from './topic-name.ts';
+export { TransientSet } from './transient-set.ts';
 export { findUnknownOption, type KnownOptions, type OptionName, warnOfUnknownOptions } from './unknown-options.ts';
 export { isUuid, randomUuid, uuidFromBytes, uuidToBytes } from './uuid.ts';
 export { abortable, sleep, withTimeout } from './waiting.ts';

@@ -7,7 +7,7 @@
  * The launcher sets UV_THREADPOOL_SIZE to 64: 56 for the lanes, and 8 for LevelDB, zlib, crypto and host names.
  */
 import { resolve, sep } from 'node:path';
-import { type DiskLane, getOrCreate, Semaphore } from '@moldau/base';
+import { type DiskLane, getOrCreate, Semaphore, TransientSet } from '@moldau/base';
 import { diskError } from './disk-errors.ts';
 import { LaneThreads } from './lane-threads.ts';
 
@@ -47,7 +47,7 @@ interface Device {
   readonly path: string;
   readonly lanes: Map<LaneName, Lane>;
   /** Tasks in the pool, oldest first. */
-  readonly running: Set<{ readonly startedMs: number }>;
+  readonly running: TransientSet<{ readonly startedMs: number }>;
 }
 
 export class DiskLanes {
@@ -112,13 +112,13 @@ function timed<T>(running: Device['running'], task: () => Promise<T>): Promise<T
   const entry = { startedMs: performance.now() };
   const result = task();
   running.add(entry);
-  const ended = (): boolean => running.delete(entry);
+  const ended = (): void => running.delete(entry);
   result.then(ended, ended);
   return result;
 }
 
 function newDevice(path: string): Device {
-  return { path, lanes: new Map(), running: new Set() };
+  return { path, lanes: new Map(), running: new TransientSet() };
 }
 
 /** Runs a task in a lane. @throws DiskError */

@@ -6,7 +6,7 @@ export function writeParts(socket: Socket, parts: readonly Uint8Array[], sent?: 
   const ended = (error?: Error | null): void => {
     if (!error) sent?.();
   };
-  socket.cork();
+  if (last > 0) socket.cork();
   for (const [index, part] of parts.entries()) socket.write(part, index === last ? ended : undefined);
-  socket.uncork();
+  if (last > 0) socket.uncork();
 }

@@ -5,11 +5,17 @@
  * An abandoned operation may still take effect. So the process never uses the path again, and keeps its lock until the
  * last operation has ended.
  */
-import { type Disk, DiskError, type DiskFile } from '@moldau/base';
+import { type Disk, DiskError, type DiskFile, TransientSet } from '@moldau/base';
+
+interface Wait {
+  /** Resolves when the disk has answered. */
+  readonly ended: Promise<void>;
+  readonly reject: (reason: DiskError) => void;
+}
 
 /** The operations that wait for the disk of one data directory. */
 export class DiskWaits {
-  readonly #waiting = new Map<Promise<unknown>, (reason: DiskError) => void>();
+  readonly #waiting = new TransientSet<Wait>();
   readonly #onLateFailure: (error: unknown) => void;
   #abandoned: { readonly reason: DiskError; readonly ended: Promise<unknown> } | undefined;
 
@@ -24,27 +30,27 @@ export class DiskWaits {
 
   /** Fails the operations that wait, and all later ones. */
   abandon(reason: DiskError): void {
-    this.#abandoned ??= { reason, ended: Promise.allSettled(this.#waiting.keys()) };
-    for (const reject of this.#waiting.values()) reject(reason);
+    this.#abandoned ??= { reason, ended: Promise.allSettled(Array.from(this.#waiting, ({ ended }) => ended)) };
+    for (const { reject } of this.#waiting) reject(reason);
   }
 
   /** @param releaseLate frees a result that arrives after the disk was abandoned */
   run<T>(start: () => Promise<T>, releaseLate?: (result: T) => Promise<void>): Promise<T> {
     if (this.#abandoned !== undefined) return Promise.reject(this.#abandoned.reason);
     return new Promise((resolve, reject) => {
-      // The key is not the promise of the disk, which several callers may share.
-      const ended: Promise<void> = start().then(
+      const ended = start().then(
         (result) => {
-          this.#waiting.delete(ended);
+          this.#waiting.delete(wait);
           if (this.isAbandoned) releaseLate?.(result).catch(this.#onLateFailure);
           else resolve(result);
         },
         (error: unknown) => {
-          this.#waiting.delete(ended);
+          this.#waiting.delete(wait);
           reject(error);
         },
       );
-      this.#waiting.set(ended, reject);
+      const wait: Wait = { ended, reject };
+      this.#waiting.add(wait);
     });
   }
 

@@ -8,6 +8,7 @@ import {
   type Ports,
   randomFraction,
   type Timer,
+  TransientSet,
 } from '@moldau/base';
 import { AgeClock } from '../age-clock.ts';
 import { writeCheckedFile } from '../checked-file.ts';
@@ -121,7 +122,7 @@ export class DirectoryCore implements LogHost {
   #journal: FrameLog | undefined;
   /** Called when a checkpoint is due. */
   #onCheckpointDue: () => void = () => undefined;
-  #unflushed = new Set<HostedLog>();
+  readonly #unflushed = new TransientSet<HostedLog>();
   #isFlushAsked = false;
   #flushing: Promise<void> | undefined;
   #lazyBytes = 0;

@@ -1,4 +1,4 @@
-import type { Timer, Timers, TopicId } from '@moldau/base';
+import { type Timer, type Timers, type TopicId, TransientSet } from '@moldau/base';
 import type { HostedLog } from '../partition/hosted-log.ts';
 import { isNewCopy } from './replica-directory.ts';
 import { type TopicSize, TopicSizes } from './topic-sizes.ts';
@@ -25,7 +25,7 @@ export interface LogTotals {
 export class LogCensus {
   readonly #timers: Timers;
   #updateTimer: Timer | undefined;
-  readonly #changed = new Set<HostedLog>();
+  readonly #changed = new TransientSet<HostedLog>();
   #unsaved = new Set<HostedLog>();
   readonly #compactable = new Set<HostedLog>();
   /** For each log with anything that can expire: the time, by the age clock, at which retention must next visit it. */
@@ -146,7 +146,9 @@ export class LogCensus {
       if (isServed && log.forBroker.lastStableOffset < log.highWatermark) this.#unstable.add(log);
       else this.#unstable.delete(log);
       if (sizeBytes > 0 || producerCount > 0) {
-        this.#counted.set(log, { sizeBytes, producerCount });
+        // A new object for each change would live long enough to need a full garbage collection.
+        if (before === NOTHING) this.#counted.set(log, { sizeBytes, producerCount });
+        else Object.assign(before, { sizeBytes, producerCount });
         this.schedule(log, Number.NEGATIVE_INFINITY);
       } else {
         this.#counted.delete(log);

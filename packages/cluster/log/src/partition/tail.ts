@@ -174,7 +174,7 @@ export class Tail {
       nextOffset = slice.endOffset;
       if (slice.endOffset < chunk.endOffset) break;
     }
-    for (const chunk of lent) chunk.readers = (chunk.readers ?? 0) + 1;
+    for (const chunk of lent) chunk.readers++;
     return { parts, bytes, nextOffset, release: () => releaseChunks(lent) };
   }
 
@@ -253,13 +253,13 @@ export function sliceBatches(
 
 function releaseChunks(lent: readonly Chunk[]): void {
   for (const chunk of lent) {
-    chunk.readers = (chunk.readers ?? 0) - 1;
+    chunk.readers--;
     releaseUnread(chunk);
   }
 }
 
 function releaseUnread(chunk: Chunk): void {
-  if (chunk.isDropped === true && (chunk.readers ?? 0) === 0) release(chunk.bytes, RELEASE_BYTES_MIN);
+  if (chunk.isDropped && chunk.readers === 0) release(chunk.bytes, RELEASE_BYTES_MIN);
 }
 
 export function memoryOf(chunk: Chunk): number {

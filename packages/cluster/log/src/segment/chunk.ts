@@ -14,9 +14,9 @@ export interface Chunk extends AppendTimes {
   readonly maxTimestamp: number;
   readonly bytes: Uint8Array;
   /** The number of reads that still use these batches. */
-  readers?: number;
+  readers: number;
   /** Whether the log has dropped these batches from memory. The last read that uses them then frees their buffer. */
-  isDropped?: boolean;
+  isDropped: boolean;
 }
 
 /** Returns the chunk of one or more consecutive batches within `bytes`, which it does not copy. */
@@ -37,5 +37,7 @@ export function chunkOf(bytes: Uint8Array, batches: readonly BatchAt[], times: A
     lastAppendMs: times.lastAppendMs,
     // A view would cost each append an allocation.
     bytes: end - first.position === bytes.length ? bytes : bytes.subarray(first.position, end),
+    readers: 0,
+    isDropped: false,
   };
 }

@@ -8,6 +8,7 @@ import {
   type RpcCloseReason,
   type RpcStream,
   release,
+  TransientSet,
   WrappingNumbers,
 } from '@moldau/base';
 import {
@@ -57,7 +58,7 @@ export class FollowerStream implements TurnTask {
   readonly #channel: RpcChannel;
   readonly #stream: RpcStream<FollowerMessage>;
   readonly #replicas = new Map<number, FollowerReplica>();
-  readonly #progressed = new Set<FollowerReplica>();
+  readonly #progressed = new TransientSet<FollowerReplica>();
   /** Requests that are not sent yet, by their number. */
   readonly #subscribe = new Map<number, Subscribe>();
   readonly #unsubscribe: number[] = [];

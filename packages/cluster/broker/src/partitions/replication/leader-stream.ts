@@ -12,6 +12,7 @@ import {
   type RpcStreamEvents,
   type Timer,
   type Timers,
+  TransientSet,
 } from '@moldau/base';
 import type { AppendAges, ReadResult } from '@moldau/log';
 import type { FollowerMessage, LeaderMessage, Progress, Push, StreamKind, Subscribe } from '@moldau/proto';
@@ -63,10 +64,10 @@ export class LeaderStream implements RpcStreamEvents<FollowerMessage>, Subscript
   readonly #stream: RpcStream<LeaderMessage>;
   readonly #subscriptions = new Map<number, LeaderSubscription>();
   /** Subscriptions that may have something to push. */
-  readonly #dirty = new Set<LeaderSubscription>();
+  readonly #dirty = new TransientSet<LeaderSubscription>();
   readonly #reads: SpreadReads<LeaderSubscription>;
   /** Subscriptions whose follower does not know the latest high watermark or log start offset. */
-  readonly #behind = new Set<LeaderSubscription>();
+  readonly #behind = new TransientSet<LeaderSubscription>();
   readonly #answers = new PendingResponses();
   /** Reads in the message of the current turn. */
   readonly #taken: ReadResult[] = [];
