@@ -2,12 +2,13 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { exponentialBackoffMs } from '@moldau/base';
 import type { OutboxTable } from '@moldau/client/parts';
 import { RetriableError, type SourceContext } from '@moldau/connect';
+import pg from 'pg';
 import { SET_LOCAL, stateOf } from '../postgres-cdc/transaction.ts';
-import { type Database, inTransaction, type Rows } from '../sql/database.ts';
+import type { Database, Rows } from '../sql/database.ts';
 import { EVENT_COLUMNS, eventOf, type OutboxEvent } from './outbox-event.ts';
 
 /** Time between two looks at a transaction whose commit is in the WAL, but is not visible yet. */
-const VISIBILITY_POLL = { msMin: 20, msMax: 500 };
+const VISIBILITY_POLL = { msMin: 1, msMax: 500 };
 /** A longer wait for the database is a warning in the status of the task. */
 const QUIET_WAIT_MS = 2000;
 /** The server keeps waiting for a lock after its client has given up, so each retry would use up another connection. */
@@ -62,14 +63,17 @@ export class OutboxRows {
   }
 
   #query(action: string, ids: string): Promise<Rows> {
-    const [database, table] = [this.#database, this.#table.sql];
-    const transaction = inTransaction(database, 'write', async () => {
+    const table = this.#table.sql;
+    // The statements of one query are a transaction, and cost one round trip.
+    const statements = [
+      'SET TRANSACTION ISOLATION LEVEL READ COMMITTED',
+      SET_LOCAL,
       // The next offset forgets deleted rows, so a crash must not bring them back.
-      await database.query({
-        sql: `${SET_LOCAL}; SET LOCAL synchronous_commit = on; SET LOCAL lock_timeout = ${LOCK_WAIT_MS}`,
-      });
-      return database.query({ sql: `${action} FROM ${table} WHERE id = ANY ($1::uuid[])`, parameters: [ids] });
-    });
+      'SET LOCAL synchronous_commit = on',
+      `SET LOCAL lock_timeout = ${LOCK_WAIT_MS}`,
+      `${action} FROM ${table} WHERE id = ANY (${pg.escapeLiteral(ids)}::uuid[])`,
+    ];
+    const transaction = this.#database.query({ sql: statements.join('; ') });
     return this.#warnIfSlow(transaction).catch((cause: Error) => {
       if (!UNAVAILABLE.test(stateOf(cause))) throw cause;
       throw new RetriableError(`${cause.message}. The task waits until it can SELECT and DELETE in ${table}.`, {

@@ -5,13 +5,13 @@ import type { OutboxTable } from '@moldau/client/parts';
 
 /**
  * Selects a row if the publication $2 has all inserts of the table $1. Its text changes when either is made anew, or the
- * publication is altered.
+ * publication is altered. It runs before each batch, so it calls the function behind the view `pg_publication_tables`,
+ * which takes long to plan.
  */
-export const PUBLICATION_STAMP = `SELECT concat_ws(' ', c.oid, p.oid, p.xmin,
-    (SELECT oid FROM pg_publication_rel WHERE prpubid = p.oid AND prrelid = c.oid))
-  FROM pg_publication p JOIN pg_publication_tables t USING (pubname), pg_class c JOIN pg_namespace n ON n.oid = relnamespace
-  WHERE c.oid = to_regclass($1) AND pubname = $2 AND (schemaname, tablename) = (nspname, relname)
-    AND pubinsert AND to_jsonb(t) ->> 'rowfilter' IS NULL`;
+export const PUBLICATION_STAMP = `SELECT concat_ws(' ', t.relid, p.oid, p.xmin,
+    (SELECT oid FROM pg_publication_rel WHERE prpubid = p.oid AND prrelid = t.relid))
+  FROM pg_publication p, pg_get_publication_tables(p.pubname::text) t
+  WHERE t.relid = to_regclass($1) AND pubname = $2 AND pubinsert AND to_jsonb(t) ->> 'qual' IS NULL`;
 
 export function publicationOf({ schema, name }: OutboxTable): string {
   return `${schema}_${name}`;

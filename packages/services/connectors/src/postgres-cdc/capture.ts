@@ -17,7 +17,7 @@ import { endWhenBlocking, virtualTransactionOf } from './snapshot-locks.ts';
 import { applyFailover, firstProgress, type Session, storedProgress, WAITS_FOR_DATABASE } from './start.ts';
 import { TableWatch } from './table-watch.ts';
 
-/** Wait after a batch that is not full. Without it each small transaction would be a batch. */
+/** Least time from a batch that is not full to the next. Without it each small transaction would be a batch. */
 const LINGER_MS = 10;
 
 /** Yields the batches of a connector until a connection fails or is closed. */
@@ -87,8 +87,10 @@ class Run {
       if (isHeartbeat && rules.heartbeat.topic !== '') yield { records: [heartbeatOf(rules)] };
       if (changes.length > 0 || (isHeartbeat && reader.position !== position)) {
         position = reader.position;
+        const nextMs = performance.now() + LINGER_MS;
         yield this.#batchOf(changes);
-        if (changes.length < rules.batchChangesMax) await sleep(LINGER_MS);
+        const leftMs = nextMs - performance.now();
+        if (changes.length < rules.batchChangesMax && leftMs > 0) await sleep(leftMs);
       }
       if (isChecked) yield* this.#readUnread();
     }

@@ -197,17 +197,14 @@ export class PostgresDatabase implements Database {
       this.#queryTimeoutMs,
     );
     try {
-      // Several statements have a list as their result, without these two.
-      const {
-        fields = [],
-        rows = [],
-        rowCount,
-      } = await this.client.query<Cell[]>({
+      const result = await this.client.query<Cell[]>({
         text: sql,
         // pg would drop the sign of zero.
         values: parameters.map((cell) => (Object.is(cell, -0) ? '-0' : cell)),
         rowMode: 'array',
       });
+      // Several statements have a list as their result. The last one counts.
+      const { fields, rows, rowCount } = [result].flat().at(-1) ?? result;
       return {
         columns: fields.map((each) => ({ name: each.name, type: postgresType(each) })),
         rows,
