@@ -42,6 +42,40 @@ export function sqlSinkCases(product: Product, fixture: () => SqlFixture): void 
     await expect(sink(KEYED).put(keyed('nicks', [44, { nick: 7, phone: 5678 }]))).rejects.toThrow(/unique/i);
   });
 
+  test('SqlSink: a null needs no column, and a later value in its field does', async () => {
+    await sql('CREATE TABLE growing (id INT PRIMARY KEY)');
+    await using task = sink({ ...KEYED, 'auto.evolve': 'true' });
+    await task.put(keyed('growing', [1, { a: null }], [2, { a: null }], [3, { a: 'x' }], [3, { a: null }]));
+    expect(await text('SELECT * FROM growing ORDER BY id')).toEqual(['1|null', '2|null', '3|null']);
+  });
+
+  if (product === 'postgresql')
+    test('SqlSink: rows that are written together get the values and the rejections of single ones', async () => {
+      const columns =
+        'id int, t text, short varchar(3), fixed char(3), own code, mood mood, bits bit(3), raw bytea, f float8, j json';
+      await sql(
+        "CREATE DOMAIN code AS varchar(3); CREATE TYPE mood AS ENUM ('a,b')",
+        ...['together', 'singly'].map((table) => `CREATE TABLE ${table} (${columns})`),
+      );
+      const usual = { t: '', short: 'abc', fixed: 'ab', own: 'abc', mood: 'a,b', bits: '101', raw: null, f: -0, j: [] };
+      const changes: Struct[] = [
+        ...['NULL', ' {"a\\", b} ', null, true, 1.5, Buffer.from('bytes')].map((t) => ({ t })),
+        ...[Uint8Array.of(0, 92, 255), '\\x00'].map((raw) => ({ raw })),
+        ...['short', 'fixed', 'own', 'mood', 'bits'].map((name) => ({ [name]: '1010' })),
+        { f: Number.NaN, j: { a: '"' } },
+      ];
+      const outcome = async (topic: string, size: string) => {
+        await using task = sink({ 'errors.tolerance': 'all', 'batch.size': size });
+        const values = changes.flatMap((change) => [usual, { ...usual, ...change }]);
+        await task.put(values.map((value, id) => ({ topic, value: { id, ...value } })));
+        const rejected = task.rejected.map(({ record, error }) => `${record.origin.offset} ${error.message}`);
+        return { rejected, rows: await text(`SELECT * FROM ${topic} ORDER BY id`) };
+      };
+      const singly = await outcome('singly', '1');
+      expect(singly.rejected).toHaveLength(5);
+      expect(await outcome('together', '2')).toEqual(singly);
+    });
+
   test('SqlSink: an upsert without a unique index fails', async () => {
     await sql('CREATE TABLE keyless (id INT)');
     await expect(sink(KEYED).put(numbered('keyless', [1]))).rejects.toThrow(/unique/i);

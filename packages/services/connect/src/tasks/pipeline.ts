@@ -101,17 +101,17 @@ export class Pipeline {
     );
   }
 
-  decode(message: Message): MaybePromise<SinkRecord | null> {
+  decode(message: Message, epoch?: SinkRecord['epoch']): MaybePromise<SinkRecord | null> {
     const parts = [message.key, message.value];
     for (const header of message.headers) parts.push(header.value);
     return this.#inOrder(
       parts,
       ({ converter }, bytes) => converter.decode(bytes, message.topic),
-      (decoded) => this.#sinkRecord(message, decoded),
+      (decoded) => this.#sinkRecord(message, epoch, decoded),
     );
   }
 
-  #sinkRecord(message: Message, decoded: readonly Data[]): SinkRecord | null {
+  #sinkRecord(message: Message, epoch: SinkRecord['epoch'], decoded: readonly Data[]): SinkRecord | null {
     const { topic, partition, offset, timestamp } = message;
     const part = (index: number): Data => present(decoded[index], 'a decoded part');
     const original: SinkRecord = {
@@ -124,10 +124,11 @@ export class Pipeline {
       valueSchema: part(1).schema,
       headers: message.headers.map(({ name }, index) => ({ name, ...part(2 + index) })),
       origin: { topic, partition, offset },
+      epoch,
     };
     const transformed = this.#transform(original);
     if (transformed === null) return null;
-    const record = transformed === original ? original : { ...transformed, origin: original.origin };
+    const record = transformed === original ? original : { ...transformed, origin: original.origin, epoch };
     return this.#roundForSink(message.value && mayHavePlaceholder(message.value) ? withoutUnavailable(record) : record);
   }
 
@@ -148,7 +149,7 @@ export class Pipeline {
     finish: (converted: readonly Converted[]) => Result,
     done: Converted[] = [],
   ): MaybePromise<Result> {
-    for (const part of parts.slice(done.length)) {
+    for (const part of done.length === 0 ? parts : parts.slice(done.length)) {
       const step = done.length === 0 ? this.#key : done.length === 1 ? this.#value : this.#header;
       this.step = step;
       const converted = convert(step, part);

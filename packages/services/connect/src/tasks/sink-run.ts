@@ -365,12 +365,12 @@ export class SinkRun {
         await errors.each(messages, pipeline, {
           convert: (message) => {
             last = message;
-            return pipeline.decode(message);
+            return pipeline.decode(message, epoch);
           },
           onResult: (record, message) => {
             if (record === null) return;
             if (errors.deadLetterTopic !== '') this.#originals.set(record.origin, message);
-            records.push({ ...record, epoch });
+            records.push(record);
           },
           onFailure: (message, step) =>
             this.#report(message, {

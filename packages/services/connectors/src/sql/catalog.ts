@@ -16,6 +16,8 @@ export interface TableColumn {
   readonly isCounter: boolean;
   /** Whether it is in no unique index, and the database would not refuse an upsert by it. */
   readonly lacksUniqueIndex: boolean;
+  /** Only PostgreSQL: the type of an array of its values, as SQL, if `unnest` can stand for them. */
+  readonly listType: string | undefined;
 }
 
 const HOLDS = [
@@ -42,7 +44,7 @@ export interface ServerState {
 /** Returns the columns of a table, and none if it does not exist. */
 export async function columnsOf(database: Database, table: TableName): Promise<TableColumn[]> {
   const { rows } = await database.query(database.dialect.columns(table));
-  return rows.map(([name, holds, isArray, scale, isRequired, isCounter, lacksUniqueIndex]) => ({
+  return rows.map(([name, holds, isArray, scale, isRequired, isCounter, lacksUniqueIndex, listType]) => ({
     name: String(name),
     holds: HOLDS.find((each) => each === holds),
     isArray: isTrue(isArray),
@@ -50,6 +52,7 @@ export async function columnsOf(database: Database, table: TableName): Promise<T
     isRequired: isTrue(isRequired),
     isCounter: isTrue(isCounter),
     lacksUniqueIndex: isTrue(lacksUniqueIndex),
+    listType: typeof listType === 'string' ? listType : undefined,
   }));
 }
 

@@ -3,7 +3,10 @@
 /** A standby looks at so many of the latest transactions, and at the oldest that is open. */
 const STANDBY_TRANSACTIONS_MAX = 100_000;
 
-/** `base` is the type beneath a domain, and `item` the type of its items if it is an array. */
+/**
+ * `base` is the type beneath a domain, and `item` the type of its items if it is an array. The type of a list has no
+ * length, because a cast to one would cut a text that the column refuses.
+ */
 export const COLUMNS = `SELECT attname,
     CASE WHEN item.typname IN ('int2', 'int4', 'int8', 'numeric') THEN 'decimal' WHEN item.typname IN ('float4', 'float8') THEN 'float'
       WHEN item.typcategory = 'V' THEN 'bit text' WHEN item.typname = 'jsonb' THEN 'json' WHEN item.typname = 'timestamptz' THEN 'zoned'
@@ -12,7 +15,9 @@ export const COLUMNS = `SELECT attname,
     CASE base.typname WHEN 'numeric' THEN (nullif(greatest(atttypmod, own.typtypmod), -1) - 4) << 21 >> 21 END,
     attnotnull AND NOT atthasdef AND attidentity = '',
     attidentity <> '' OR pg_get_expr(adbin, adrelid) LIKE 'nextval(%',
-    false
+    false,
+    CASE WHEN own.typarray <> 0 AND own.typdelim = ',' AND base.typcategory NOT IN ('A', 'C')
+      AND has_schema_privilege(own.typnamespace, 'USAGE') THEN format_type(own.typarray, -1) END
   FROM pg_attribute JOIN pg_type own ON own.oid = atttypid
     JOIN pg_type base ON base.oid = coalesce(nullif(own.typbasetype, 0), own.oid)
     JOIN pg_type item ON item.oid = CASE base.typcategory WHEN 'A' THEN coalesce(nullif(base.typelem, 0), base.oid) ELSE base.oid END

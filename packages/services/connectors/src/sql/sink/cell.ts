@@ -41,10 +41,12 @@ const NAMED = new Map<string | undefined, { readonly kind: Kind; readonly unitNs
   ['io.debezium.time.IsoTime', { kind: 'time' }],
   ['io.debezium.time.IsoTimestamp', { kind: 'timestamp' }],
 ]);
+const UNNAMED = { kind: undefined, unitNs: undefined };
 
 /** Debezium's infinite timestamps lie a little within ours. */
 const INFINITE_TIMESTAMP = 9_223_372_036_825_200_000n;
 const WITH_ZONE = /^\d{4,6}-\d\d-\d\d[ T]\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d(:\d\d)?)$/;
+const NEEDS_ESCAPE = /["\\]/;
 
 export interface CellTarget {
   readonly holds: TableColumn['holds'];
@@ -70,7 +72,7 @@ export function kindOfData({ value, schema }: Data): Kind | undefined {
 export function cellOfData(data: Data, target: CellTarget): Cell {
   const { value, schema } = data;
   const { holds } = target;
-  const { kind, unitNs } = NAMED.get(schema?.name) ?? {};
+  const { kind, unitNs } = (schema && NAMED.get(schema.name)) ?? UNNAMED;
   if (value === null) return null;
   if (isExactNumber(value)) return value.rawJSON;
   if (target.isArray && isList(value)) return arrayText(data, target);
@@ -132,10 +134,15 @@ function arrayText({ value, schema }: Data, target: CellTarget): string {
     const items = schema?.type === 'array' ? schema.items : undefined;
     return `{${value.map((item) => arrayText({ value: item, schema: items }, target))}}`;
   }
-  const cell = cellOfData({ value, schema }, { ...target, isArray: false });
+  return listItem(cellOfData({ value, schema }, { ...target, isArray: false }));
+}
+
+/** Returns a cell as an item of an array of PostgreSQL. */
+export function listItem(cell: Cell): string {
   if (cell === null) return 'NULL';
-  const text = cell instanceof Uint8Array ? `\\x${Buffer.from(cell).toString('hex')}` : String(cell);
-  return `"${text.replace(/["\\]/g, '\\$&')}"`;
+  if (typeof cell === 'string') return `"${NEEDS_ESCAPE.test(cell) ? cell.replace(/["\\]/g, '\\$&') : cell}"`;
+  if (typeof cell === 'object') return `"\\\\x${Buffer.from(cell).toString('hex')}"`;
+  return Object.is(cell, -0) ? '-0' : String(cell);
 }
 
 function variableDecimal(struct: Struct): string {

@@ -123,7 +123,9 @@ export class SinkOffsets {
    * @returns the stored offsets
    */
   async advance(records: readonly SinkRecord[]): Promise<StoredOffset[]> {
-    const origins = records.map(({ origin, epoch }) => ({ ...origin, epoch }));
+    const isBorder = ({ origin }: SinkRecord, at: number): boolean =>
+      !(isSamePartition(origin, records[at - 1]?.origin) && isSamePartition(origin, records[at + 1]?.origin));
+    const origins = records.filter(isBorder).map(({ origin, epoch }) => ({ ...origin, epoch }));
     const firsts = new Map(origins.toReversed().map((origin) => [partitionKey(origin), origin]));
     const lasts = [...new Map(origins.map((origin) => [partitionKey(origin), origin])).values()];
     await this.#lock(lasts);
@@ -160,7 +162,10 @@ export class SinkOffsets {
   async #upsert(rows: readonly RowField[][]): Promise<void> {
     await writeChanges(
       this.#database,
-      rows.map((fields) => ({ table: this.#table, action: 'upsert', keyCount: KEY_COUNT, fields })),
+      rows.map((fields) => ({
+        layout: { table: this.#table, action: 'upsert', keyCount: KEY_COUNT, fields },
+        cells: fields.map(({ cell }) => cell),
+      })),
     );
   }
 
@@ -174,4 +179,8 @@ export class SinkOffsets {
       { name: EPOCH_COLUMN, kind: 'string', cell: text },
     ];
   }
+}
+
+function isSamePartition(one: PartitionName, other: PartitionName | undefined): boolean {
+  return one.partition === other?.partition && one.topic === other.topic;
 }

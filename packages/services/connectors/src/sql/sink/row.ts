@@ -10,8 +10,7 @@ const COLUMNS_MAX = 1000;
 const POSITION_COLUMNS = ['__connect_topic', '__connect_partition', '__connect_offset'];
 
 export interface RowRules {
-  /** `${topic}` in the name stands for the topic. */
-  readonly table: TableName;
+  readonly tableOf: (topic: string) => TableName;
   readonly keyMode: 'none' | 'kafka' | 'record_key' | 'record_value';
   readonly keyFields: readonly string[];
   /** Empty: all. */
@@ -44,14 +43,15 @@ export function rowOf(record: SinkRecord, rules: RowRules): SinkRow {
   const values = isDelete ? [] : valuesOf(record, rules);
   const keys = keysOf(record, values, rules);
   const isWanted = (name: string): boolean => rules.valueFields.length === 0 || rules.valueFields.includes(name);
-  const fields = [...keys, ...values.filter(({ name }) => isWanted(name) && !keys.some((key) => key.name === name))];
+  const fields = keys.slice();
+  for (const each of values) if (isWanted(each.name) && !keys.some(({ name }) => name === each.name)) fields.push(each);
   if (fields.length > COLUMNS_MAX) throw new DataError(`The record has more than ${COLUMNS_MAX} fields.`);
   return {
-    table: { schema: rules.table.schema, name: rules.table.name.split(/\$\{topic\}/).join(record.topic) },
+    table: rules.tableOf(record.topic),
     isDelete,
     keyCount: keys.length,
     unsent: unsentOf(record).filter(isWanted),
-    fields: fields.map((each) => (rules.timeFields.includes(each.name) ? asTimestamp(each, rules) : each)),
+    fields: rules.timeFields.length === 0 ? fields : fields.map((each) => asTimestamp(each, rules)),
   };
 }
 
@@ -67,9 +67,9 @@ function valuesOf(
   return replacesNull ? fields.map((each) => ({ ...each, value: each.value ?? each.schema?.default ?? null })) : fields;
 }
 
-function asTimestamp(field: Named, { timeUnit }: RowRules): Named {
+function asTimestamp(field: Named, { timeFields, timeUnit }: RowRules): Named {
   const { name, value, schema } = field;
-  if (schema?.name !== undefined) return field;
+  if (schema?.name !== undefined || !timeFields.includes(name)) return field;
   if (typeof value === 'string' && !/^-?\d{1,19}$/.test(value)) {
     return { name, value, schema: { type: 'string', name: 'io.debezium.time.IsoTimestamp' } };
   }
@@ -112,9 +112,10 @@ function fieldsOf({ value, schema }: Data): Named[] | undefined {
     return [...value].map(([name, each]) => ({ name: String(name), value: each, schema: values }));
   }
   if (!isStruct(value)) return undefined;
-  if (schema?.type !== 'struct') return Object.entries(value).map(([name, each]) => ({ name, value: each }));
-  return schema.fields.map((each) => {
-    const own = fieldOf(value, each.name);
-    return { ...each, value: own === undefined ? (each.schema.default ?? null) : own };
+  if (schema?.type !== 'struct')
+    return Object.keys(value).map((name) => ({ name, value: value[name] ?? null, schema: undefined }));
+  return schema.fields.map(({ name, schema: declared }) => {
+    const own = fieldOf(value, name);
+    return { name, value: own === undefined ? (declared.default ?? null) : own, schema: declared };
   });
 }

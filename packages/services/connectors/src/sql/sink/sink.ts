@@ -25,7 +25,7 @@ import {
   openDatabase,
   zoneOf,
 } from '../connection.ts';
-import { type Database, inTransaction, parseTableName } from '../database.ts';
+import { type Database, inTransaction, parseTableName, type TableName } from '../database.ts';
 import { OFFSETS_TABLE, SinkOffsets } from './offsets.ts';
 import { type RowRules, rowOf } from './row.ts';
 import { type Change, writeChanges } from './statements.ts';
@@ -152,10 +152,12 @@ class SqlSinkTask implements SinkTask {
 
   constructor(context: SinkContext<Config>, database: Database) {
     const { config, connector } = context;
+    const { schema, name } = parseTableName(config['table.name.format']);
+    const tables = new Map<string, TableName>();
     this.#context = context;
     this.#database = database;
     this.#rules = {
-      table: parseTableName(config['table.name.format']),
+      tableOf: (topic) => tables.getOrInsertComputed(topic, () => ({ schema, name: name.split(TOPIC).join(topic) })),
       keyMode: config['pk.mode'],
       keyFields: config['pk.fields'],
       valueFields: config['fields.whitelist'],
@@ -227,7 +229,9 @@ class SqlSinkTask implements SinkTask {
     const rows: SinkRow[] = [];
     for (const record of records) {
       try {
-        rows.push({ ...(await tables.fit(rowOf(record, this.#rules), this.#rules)), record });
+        const row = rowOf(record, this.#rules);
+        const { layout, cells } = tables.fitKnown(row) ?? (await tables.fit(row, this.#rules));
+        rows.push({ layout, cells, record });
       } catch (error) {
         if (!(error instanceof DataError)) throw error;
         this.#context.reject(record, error);

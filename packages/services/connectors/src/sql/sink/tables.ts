@@ -1,16 +1,34 @@
 import { DataError, RetriableError } from '@moldau/connect';
 import { columnsOf, type TableColumn, unquotedTable } from '../catalog.ts';
 import type { Kind } from '../column-type.ts';
-import { type Database, inTransaction, quoteTable, type TableName } from '../database.ts';
+import { type Cell, type Database, inTransaction, quoteTable, type TableName } from '../database.ts';
 import type { TimeZone } from '../time-zone.ts';
-import { cellOfData, isRounded, kindOfData } from './cell.ts';
+import { type CellTarget, cellOfData, isRounded, kindOfData } from './cell.ts';
 import type { SinkRow } from './row.ts';
-import type { Change, InsertMode } from './statements.ts';
+import type { Change, InsertMode, Layout } from './statements.ts';
 
 /** What a table must have. The key comes first. Null without a schema has no kind. */
 type TableRequirements = Pick<SinkRow, 'table' | 'keyCount'> & {
   readonly fields: readonly { readonly name: string; readonly kind: Kind | undefined }[];
 };
+
+/** Forms of rows that are remembered. Each row is compared with them. */
+const FITTINGS_MAX = 8;
+
+/** Where a field is written. */
+interface Target extends CellTarget {
+  readonly name: string;
+  readonly column: TableColumn;
+  readonly table: TableName;
+}
+
+/** How the rows with the table and the fields of one row are written. */
+interface Fitting {
+  readonly model: SinkRow;
+  /** By field; undefined for a null that has no column. */
+  readonly targets: readonly (Target | undefined)[];
+  readonly layout: Layout;
+}
 
 /** By their folded names. */
 type Columns = ReadonlyMap<string, TableColumn>;
@@ -45,9 +63,16 @@ export class SinkTables {
   /** Both by the quoted name of the table. */
   readonly #known = new Map<string, Columns>();
   readonly #unquotedTables = new Map<string, TableName>();
+  #fittings: readonly Fitting[] = [];
 
   constructor(database: Database) {
     this.#database = database;
+  }
+
+  /** Returns the change of a row that needs no look at the database, since one like it came before. Throws `DataError`. */
+  fitKnown(row: SinkRow): Change | undefined {
+    const fitting = this.#fittings.find((each) => suits(each, row));
+    return fitting && { layout: fitting.layout, cells: cellsOf(row, fitting.targets) };
   }
 
   /** Prepares the table, and returns the change without the nulls that have no column. Throws `DataError`. */
@@ -59,34 +84,33 @@ export class SinkTables {
     if (names.size < row.fields.length) throw new DataError('Two fields of the record name the same column.');
     const needed = row.fields.map((field) => ({ name: field.name, kind: kindOfData(field) }));
     const columns = await this.ensure({ table, keyCount, fields: needed }, rules);
-    const fields = row.fields.flatMap((field) => {
-      const column = columns.get(fold(field.name));
-      if (column === undefined) return [];
-      const cell = cellOfData(field, { holds: column.holds, isArray: column.isArray, zone: rules.zone });
-      if (isRounded(cell, column)) {
-        throw new DataError(
-          `The column ${JSON.stringify(column.name)} of ${JSON.stringify(table.name)} would round the number. Give it a type with more digits.`,
-        );
-      }
-      return [{ name: field.name, cell, column }];
+    const targets = row.fields.map(({ name }): Target | undefined => {
+      const column = columns.get(fold(name));
+      return column && { holds: column.holds, isArray: column.isArray, zone: rules.zone, name, column, table };
     });
-    if (fields.length === 0) throw new DataError('The record has no field to write.');
+    const cells = cellsOf(row, targets);
+    const written = targets.filter((target) => target !== undefined);
+    if (written.length === 0) throw new DataError('The record has no field to write.');
     const unsent = row.unsent.find((name) => columns.has(fold(name)) && !names.has(fold(name)));
     if (unsent !== undefined && rules.mode === 'insert' && !row.isDelete) {
       throw new DataError(
         `The source's database did not send the unchanged value of ${JSON.stringify(unsent)}. Set insert.mode=upsert, or give its table REPLICA IDENTITY FULL.`,
       );
     }
-    if (row.isDelete || rules.mode !== 'upsert')
-      return { table, keyCount, fields, action: row.isDelete ? 'delete' : rules.mode };
-    if (fields.slice(0, keyCount).every(({ column }) => column.lacksUniqueIndex)) {
+    const action = row.isDelete ? 'delete' : rules.mode;
+    if (action === 'upsert' && written.slice(0, keyCount).every(({ column }) => column.lacksUniqueIndex)) {
       throw new Error(
         `The table ${JSON.stringify(table.name)} has no unique index on the key, so each upsert would add a row. Create one.`,
       );
     }
-    const isPartial =
-      fields.length < columns.size && [...columns].some(([name, { isRequired }]) => isRequired && !names.has(name));
-    return { table, keyCount, fields, action: isPartial ? 'patch' : 'upsert' };
+    const isPatch =
+      action === 'upsert' &&
+      written.length < columns.size &&
+      [...columns].some(([name, { isRequired }]) => isRequired && !names.has(name));
+    const fields = written.map(({ name, column }) => ({ name, listType: column.listType }));
+    const layout: Layout = { table, keyCount, fields, action: isPatch ? 'patch' : action };
+    this.#fittings = [{ model: given, targets, layout }, ...this.#fittings.slice(0, FITTINGS_MAX - 1)];
+    return { layout, cells };
   }
 
   /** Returns the columns of the table, once it has one for each field with a kind. */
@@ -120,6 +144,7 @@ export class SinkTables {
     const list = await inTransaction(database, 'read', () => columnsOf(database, table));
     const columns = new Map(list.map((column) => [database.dialect.fold(column.name), column]));
     this.#known.set(quoteTable(database.dialect, table), columns);
+    this.#fittings = [];
     return columns;
   }
 
@@ -165,4 +190,34 @@ export class SinkTables {
     const { quote, typeName } = this.#database.dialect;
     return kind === undefined ? [] : [`${quote(name)} ${typeName(kind, isKey)}${isKey ? ' NOT NULL' : ''}`];
   }
+}
+
+function suits({ model, targets }: Fitting, row: SinkRow): boolean {
+  return (
+    row.table.name === model.table.name &&
+    row.isDelete === model.isDelete &&
+    row.keyCount === model.keyCount &&
+    row.unsent.length === 0 &&
+    row.fields.length === targets.length &&
+    row.fields.every(
+      (field, at) => field.name === model.fields[at]?.name && (targets[at] !== undefined || !kindOfData(field)),
+    )
+  );
+}
+
+/** Throws `DataError`. */
+function cellsOf({ fields }: SinkRow, targets: Fitting['targets']): Cell[] {
+  const cells: Cell[] = [];
+  for (const [at, field] of fields.entries()) {
+    const target = targets[at];
+    if (target === undefined) continue;
+    const cell = cellOfData(field, target);
+    if (isRounded(cell, target.column)) {
+      throw new DataError(
+        `The column ${JSON.stringify(target.column.name)} of ${JSON.stringify(target.table.name)} would round the number. Give it a type with more digits.`,
+      );
+    }
+    cells.push(cell);
+  }
+  return cells;
 }
