@@ -60,6 +60,11 @@ test('JSON: 200 levels pass, and a cycle is rejected', () => {
   expect(() => stringifyJson(cycle)).toThrow('more than 200 levels');
 });
 
+test('JSON: each character is escaped as by JSON.stringify', () => {
+  const texts = Array.from({ length: 2 ** 16 }, (_, code) => String.fromCharCode(code));
+  expect(stringifyJson(texts) === JSON.stringify(texts)).toBe(true);
+});
+
 test('JSON: __proto__ stays a field', () => {
   const text = '{"__proto__":{"id":9007199254740993}}';
   expect(Object.getPrototypeOf(parseJson(text))).toBe(Object.prototype);

@@ -3,10 +3,10 @@
  * JsonConverter writes it.
  */
 
-import { getOrCreate, utf8Encode } from '@moldau/base';
+import { chunkedUtf8Encoder, getOrCreate } from '@moldau/base';
 import { DataError } from '../data/data-error.ts';
 import { parseExactJson, parseJson } from '../data/json.ts';
-import { type JsonStyle, stringifyJson, writeJson } from '../data/json-writer.ts';
+import { type JsonStyle, JsonWriter, stringifyJson, writeJson } from '../data/json-writer.ts';
 import type { Schema } from '../data/schema.ts';
 import { utf8Text } from '../data/text.ts';
 import { checkDepth, type Data, fieldOf, isStruct } from '../data/value.ts';
@@ -46,8 +46,10 @@ export const jsonConverter: ConverterPlugin = defineConverter({
     const readPlain = (text: string): Data => ({ value: text.trim() === '' ? null : parse(text) });
     const style = { decimals: config['decimal.format'], usesDefaults: config['replace.null.with.default'] };
     const hasEnvelope = config['schemas.enable'];
-    const write = hasEnvelope ? envelopeWriter(style) : (data: Data) => writeJson(data, style);
+    const writer = new JsonWriter(style);
+    const write = hasEnvelope ? envelopeWriter(writer, style) : (data: Data) => writer.textOf(data);
     const read = hasEnvelope ? schemaReader(config['schema.content'], style, parse) : readPlain;
+    const utf8Encode = chunkedUtf8Encoder();
     return {
       encode: (data) =>
         data.value === null && data.schema === undefined ? null : utf8Encode(withJavaEscapes(write(data))),
@@ -61,13 +63,14 @@ export const jsonConverter: ConverterPlugin = defineConverter({
  * key with other bytes would change its partition.
  */
 function withJavaEscapes(text: string): string {
+  if (!/\\u|[\ud800-\udfff]/.test(text)) return text;
   return text.replace(/\\\\|\\u(.{4})|([\ud800-\udfff])/g, (found, hex?: string, half?: string) => {
     const code = hex ?? half?.charCodeAt(0).toString(16);
     return code === undefined ? found : `\\u${code.toUpperCase()}`;
   });
 }
 
-function envelopeWriter(style: JsonStyle): (data: Data) => string {
+function envelopeWriter(writer: JsonWriter, style: JsonStyle): (data: Data) => string {
   const texts = new WeakMap<Schema, string>();
   const textOf = (schema: Schema): string => {
     const text = texts.get(schema) ?? `{${schemaMembers(schema, style, 0)}}`;
@@ -75,7 +78,7 @@ function envelopeWriter(style: JsonStyle): (data: Data) => string {
     return text;
   };
   return (data) =>
-    `{"schema":${data.schema === undefined ? 'null' : textOf(data.schema)},"payload":${writeJson(data, style)}}`;
+    `{"schema":${data.schema === undefined ? 'null' : textOf(data.schema)},"payload":${writer.textOf(data)}}`;
 }
 
 function schemaMembers(schema: Schema, style: JsonStyle, depth: number): string {

@@ -80,8 +80,12 @@ export function inField<T>(name: string, work: () => T): T {
   try {
     return work();
   } catch (error) {
-    throw error instanceof DataError
-      ? new DataError(`Field ${JSON.stringify(name.slice(0, NAME_SHOWN_MAX))}: ${error.message}`)
-      : error;
+    throw errorInField(name, error);
   }
+}
+
+/** Returns a `DataError` with the name of its field, and any other error as it is. */
+export function errorInField(name: string, error: unknown): unknown {
+  if (!(error instanceof DataError)) return error;
+  return new DataError(`Field ${JSON.stringify(name.slice(0, NAME_SHOWN_MAX))}: ${error.message}`);
 }

@@ -139,14 +139,23 @@ export class ChangeReader {
     const transaction = present(this.#transaction, 'the transaction of a change');
     if (++transaction.changes <= this.#position.changes) return [];
     this.#position = { lsn: this.#position.lsn, changes: transaction.changes };
-    return (message.type === 'row' ? [message.oid] : message.oids).flatMap((oid): Change[] => {
-      const table = this.#tables.get(oid);
-      assert(table !== undefined, 'a table is described before its changes');
+    const { lsn } = message;
+    if (message.type === 'row') {
+      const table = this.#tableOf(message.oid);
+      return table === null ? [] : rowChanges({ table, lsn, transaction }, message, this.#mixedRoots.has(message.oid));
+    }
+    return message.oids.flatMap((oid): Change[] => {
+      const table = this.#tableOf(oid);
       if (table === null) return [];
-      if (message.type === 'truncate') this.#session.watch.noticeTruncate(oid, message.lsn);
-      const facts = { table, lsn: message.lsn, transaction };
-      return message.type === 'row' ? rowChanges(facts, message, this.#mixedRoots.has(oid)) : [{ ...facts, op: 't' }];
+      this.#session.watch.noticeTruncate(oid, lsn);
+      return [{ table, lsn, transaction, op: 't' }];
     });
+  }
+
+  #tableOf(oid: number): StreamedTable | null {
+    const table = this.#tables.get(oid);
+    assert(table !== undefined, 'a table is described before its changes');
+    return table;
   }
 }
 
@@ -156,8 +165,10 @@ function rowChanges(
   isMixed: boolean,
 ): Change[] {
   const { before } = message;
-  const { key, customKey } = facts.table;
-  if (before === undefined) return [{ ...facts, op: message.isInsert ? 'c' : 'u', after: message.after }];
+  const { table, lsn, transaction } = facts;
+  const { key, customKey } = table;
+  if (before === undefined)
+    return [{ table, lsn, transaction, op: message.isInsert ? 'c' : 'u', after: message.after }];
   // The server marks the old row by the identity of the root, but fills it by that of the partition.
   const isMisleading =
     isMixed &&

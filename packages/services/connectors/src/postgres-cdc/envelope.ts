@@ -36,8 +36,7 @@ export function recordMaker(context: Context, rules: CaptureRules): (change: Cha
   return (change) => {
     const { op, table, before, after } = change;
     if (rules.skipped.includes(op)) return [];
-    const envelopes = byTable.get(table) ?? new Envelopes(table, rules, context);
-    byTable.set(table, envelopes);
+    const envelopes = byTable.getOrInsertComputed(table, () => new Envelopes(table, rules, context));
     try {
       return envelopes.recordsOf(change);
     } catch (error) {
@@ -158,10 +157,13 @@ function structSchema(name: string, fields: readonly Field[]): Schema {
 
 function structOf(fields: readonly EventField[], row: Tuple | undefined): Struct | null {
   if (row === undefined) return null;
-  const entries: [string, Value][] = [];
+  const struct: Record<string, Value> = {};
   for (const { name, at, read } of fields) {
     const cell = row[at];
-    if (cell !== undefined) entries.push([name, read(cell)]);
+    if (cell === undefined) continue;
+    // An assignment to this name would set the prototype.
+    if (name === '__proto__') Object.defineProperty(struct, name, { value: read(cell), enumerable: true });
+    else struct[name] = read(cell);
   }
-  return Object.fromEntries(entries);
+  return struct;
 }

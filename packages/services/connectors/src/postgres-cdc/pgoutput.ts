@@ -144,7 +144,7 @@ class Reader {
   }
 
   letter(): string {
-    return String.fromCharCode(this.uint(1));
+    return String.fromCharCode(this.#bytes.readUInt8(this.#at++));
   }
 
   text(length: number): string {
