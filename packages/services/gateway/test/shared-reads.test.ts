@@ -16,6 +16,7 @@ const cluster = await startCluster();
 const admin = cluster.client().admin();
 afterAll(() => cluster.close());
 
+const onCloseFailure = (error: unknown) => expect.unreachable(String(error));
 let topicCount = 0;
 const numbers = (from: number, to: number) => Array.from({ length: to - from }, (_, index) => from + index);
 
@@ -44,7 +45,7 @@ async function scene() {
     const left = new AbortController();
     onTestFinished(() => left.abort());
     const following = { caller, topic: log.topic, topicId: '', partition: 0, isolation, signal: left.signal };
-    const pages = reads.follow({ ...following, onCloseFailure: expect.unreachable }, { offset: 0, leaderEpoch: -1 });
+    const pages = reads.follow({ ...following, onCloseFailure }, { offset: 0, leaderEpoch: -1 });
     const offsets: number[] = [];
     /** Reads until it has so many records, or the stream ends. Returns all their offsets. */
     const upTo = async (count: number): Promise<number[]> => {
