@@ -161,9 +161,6 @@ importers:
       '@smithy/signature-v4':
         specifier: ^5.8.0
         version: 5.8.0
-      commander:
-        specifier: ^15.1.0
-        version: 15.1.0
       croner:
         specifier: ^11.2.2
         version: 11.2.2

@@ -12,7 +12,7 @@
  * - console/: the pages of the console
  * - node-check.js: the first import of each library
  * - .commit: the commit, for `moldau version`. It is added after the build, so that equal sources give equal code
- * - base, core, ...: shared code
+ * - base, core, ...: shared code; packages.js has the npm packages that are built in
  *
  * Files that a source finds relative to itself (`import.meta.dirname`) are directly in `lib/`.
  */
@@ -24,7 +24,7 @@ import { dts } from 'rolldown-plugin-dts';
 import { root } from '../check/check.ts';
 import { stampCommit } from '../start/builds.mjs';
 import { buildConsole } from './build-console.ts';
-import { BUILT_IN_PACKAGES, licenseFile, requireAsImport } from './built-in-packages.ts';
+import { BUILT_IN_PACKAGES, BUILT_IN_PROGRAMS, licenseFile, requireOfNode } from './built-in-packages.ts';
 import { packageAliases } from './packages.ts';
 
 /** Node parses all imported files before it runs the first. With newer syntax, an old one would not reach node-check.js. */
@@ -59,17 +59,16 @@ const SHARED: readonly { readonly name: string; readonly modules: RegExp }[] = [
     name: 'core',
     modules: /^(client\/|proto|kafka-protocol|records|schedules|host\/src\/(?!jwks-|level-store|node-disk|real-ports))/,
   },
-  { name: 'replicas', modules: /^(log|metadata|raft)\// },
+  { name: 'metadata', modules: /^metadata\// },
+  { name: 'replicas', modules: /^(log|raft)\// },
   { name: 'controller', modules: /^controller\// },
   { name: 'coordinators', modules: /^coordinators\// },
   { name: 'object-storage', modules: /^object-storage\// },
   { name: 'monitoring', modules: /^monitoring\// },
   { name: 'queues', modules: /^queues\// },
   { name: 'broker', modules: /^(broker|keys)\// },
-  {
-    name: 'supervisor',
-    modules: /^(local-cluster\/|server\/src\/(index|entry-file|node-file))/,
-  },
+  { name: 'node-files', modules: /^server\/src\/(index|entry-file|node-file)/ },
+  { name: 'supervisor', modules: /^local-cluster\// },
   { name: 's3', modules: /^s3\// },
   { name: 'client-properties', modules: /^client-properties\// },
   { name: 'node', modules: /^(host|server)\// },
@@ -82,11 +81,7 @@ const SHARED: readonly { readonly name: string; readonly modules: RegExp }[] = [
       /^cli\/(?!src\/(authority\/|connection\/|input\/(cells|key\.|small-file|documents|properties|declaration|queue-entry|quotas|quotable|strimzi)|commands\/|moves\/|partitions\/|http\/http-server))/,
   },
   // Without the files that load zod or the gateway, which most commands do not need.
-  {
-    name: 'cli-commands',
-    modules:
-      /^cli\/(?!src\/(authority\/|commands\/(mirror\/|dead-letter\/|outbox\/(?!command)|connect\/definitions)|partitions\/plan-file|input\/(queue-entry|quotable|strimzi)|http\/http-server))/,
-  },
+  { name: 'cli-connection', modules: /^cli\/src\/(connection\/|input\/(small-file|properties))/ },
   { name: 'mirror', modules: /^(mirror\/|cli\/src\/commands\/mirror\/)/ },
   { name: 'streams-shared', modules: /^streams\// },
   { name: 'connect-shared', modules: /^connect\// },
@@ -167,7 +162,7 @@ const clientBeside = clientOutside('testing', CLIENT_FILE);
 
 /** Builds the client and its types. */
 export async function buildClient({ withMaps }: Maps): Promise<Built> {
-  const options = { input: CLIENT, plugins: [requireAsImport, licenseFile('client.licenses.txt')] };
+  const options = { input: CLIENT, plugins: [requireOfNode, licenseFile('client.licenses.txt')] };
   const build = (output: OutputOptions): Promise<Built> => bundle(options, output, BUILT_IN_PACKAGES);
   // The polyfill would need `import.meta`. Only the transports of pino, which the client does not use, still name `require`.
   const esModule = build({ sourcemap: withMaps, polyfillRequire: false });
@@ -225,8 +220,15 @@ async function buildPrograms(
     minShareCount: 2,
     includeDependenciesRecursively: false,
   }));
-  const options: RolldownOptions = { input, plugins: [plugin], preserveEntrySignatures: 'allow-extension' };
-  return await bundle(options, { sourcemap: withMaps, codeSplitting: { groups } });
+  // All npm packages but two are needed together, by `core`.
+  const packages = { name: 'packages', test: /^(?!.*[\\/](commander|lru-cache)[\\/]).*[\\/]\.pnpm[\\/]/ };
+  const plugins = [plugin, requireOfNode, licenseFile('programs.licenses.txt')];
+  const options: RolldownOptions = { input, plugins, preserveEntrySignatures: 'allow-extension' };
+  return await bundle(
+    options,
+    { sourcemap: withMaps, codeSplitting: { groups: [packages, ...groups] } },
+    BUILT_IN_PROGRAMS,
+  );
 }
 
 /** Returns a path such as `broker/src/index.ts`; empty if the module is not a source of a package. */
@@ -299,7 +301,7 @@ async function bundle(input: RolldownOptions, output: OutputOptions, builtIn: re
     const check = nodeCheckOf(chunk.fileName);
     if (check !== undefined) files.set(check.file, read('scripts/build/node-check.mjs'));
     // The bundler does not see how this module loads its package. For the client alone, the package is optional.
-    if (builtIn.length === 0 && chunk.moduleIds.map(moduleOf).includes('host/src/native-checksum.ts'))
+    if (builtIn !== BUILT_IN_PACKAGES && chunk.moduleIds.map(moduleOf).includes('host/src/native-checksum.ts'))
       names.add('@node-rs/crc32');
     for (const id of [...chunk.imports, ...chunk.dynamicImports]) {
       if (ranges.has(packageOf(id))) names.add(packageOf(id));

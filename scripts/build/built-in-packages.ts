@@ -1,21 +1,27 @@
 /**
- * Builds the client's npm packages into its file. They are CommonJS and `require` modules of Node, which fails at run time
- * when esbuild puts them into an ES module. docs/decisions/README.md has the reasons.
+ * Builds npm packages into `lib/`. Most are CommonJS and `require` modules of Node, which fails at run time when esbuild
+ * puts them into an ES module. docs/decisions/README.md has the reasons.
  */
 import { readdirSync, readFileSync } from 'node:fs';
 import { isBuiltin } from 'node:module';
 import path from 'node:path';
 import type { RolldownPlugin } from 'rolldown';
 
+/** What the client needs. */
 export const BUILT_IN_PACKAGES: readonly string[] = ['@grpc/grpc-js', 'croner', 'lru-cache', 'pino', 'protobufjs'];
+/** What every command or node loads at its start. */
+export const BUILT_IN_PROGRAMS: readonly string[] = [...BUILT_IN_PACKAGES, 'commander'];
 
-/** grpc-js loads it only for its channelz and ORCA services, which the client does not serve. */
+/** grpc-js loads it only for its channelz and ORCA services, which Moldau does not serve. */
 const UNUSED = '@grpc/proto-loader';
 const VIRTUAL = '\0required:';
 
-/** Turns each `require` of a module of Node into an import. `createRequire` would need `import.meta`, which bundles lose. */
-export const requireAsImport: RolldownPlugin = {
-  name: 'require-as-import',
+/**
+ * Serves each `require` of a module of Node. `createRequire` would need `import.meta`, which bundles lose. An import would
+ * load all that the module itself loads only on demand, such as undici for `node:http`.
+ */
+export const requireOfNode: RolldownPlugin = {
+  name: 'require-of-node',
   resolveId(id, _, { kind }) {
     if (kind !== 'require-call' || !(isBuiltin(id) || id === UNUSED)) return undefined;
     return VIRTUAL + id.replace(/^node:/, '');
@@ -23,8 +29,8 @@ export const requireAsImport: RolldownPlugin = {
   load(id) {
     if (!id.startsWith(VIRTUAL)) return undefined;
     const name = id.slice(VIRTUAL.length);
-    if (name === UNUSED) return `throw new Error('${UNUSED} is not part of the client');`;
-    return `import builtin from 'node:${name}'; module.exports = builtin;`;
+    if (name === UNUSED) return `throw new Error('${UNUSED} is not part of Moldau');`;
+    return `module.exports = process.getBuiltinModule('node:${name}');`;
   },
 };
 

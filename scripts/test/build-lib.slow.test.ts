@@ -4,9 +4,9 @@ import { buildLib, conditionsOf, read, wrongDependencies } from '../build/build-
 const built = await buildLib({ withMaps: false });
 
 test('built package: finds a dependency that package.json lacks, has too many, or has with another range', () => {
-  const { commander: _, ...others } = built.dependencies;
+  const { hono: _, ...others } = built.dependencies;
   expect(wrongDependencies(built, built.dependencies)).toEqual([]);
-  expect(wrongDependencies(built, { ...others, other: '^1.0.0', pino: '1' })).toEqual(['commander', 'pino', 'other']);
+  expect(wrongDependencies(built, { ...others, other: '^1.0.0', pino: '1' })).toEqual(['hono', 'pino', 'other']);
 });
 
 test.for(['client', 'testing', 'streams', 'connect', 'connectors'])(
@@ -39,8 +39,20 @@ test('built package: streams has no copy of the inside of the client, which woul
 });
 
 test('built package: the command loads neither client nor node before it knows its subcommand', () => {
-  expect(loadedBy('./moldau.js')).toEqual(['./base.js', './cli.js', './moldau.js', 'commander']);
+  expect(loadedBy('./moldau.js')).toEqual(['./base.js', './cli.js', './moldau.js']);
 });
+
+test.for(['./main.js', './topic.js', './target.js'])('built package: %s loads no npm package from outside', (file) => {
+  expect(loadedBy(file).filter((name) => !name.startsWith('./'))).toEqual([]);
+  expect(built.files.get('programs.licenses.txt')).toMatch(/^# @grpc\/grpc-js .*^# commander .*^# pino /ms);
+});
+
+test.for(['./topic.js', './produce.js', './consume.js', './target.js', './host-index.js'])(
+  'built package: %s loads neither the logs nor the supervisor of nodes',
+  (file) => {
+    expect(loadedBy(file).filter((name) => /\/(replicas|node|supervisor)\.js/.test(name))).toEqual([]);
+  },
+);
 
 test.for(['./main.js', './broker-index.js', './topic.js', './client.js'])(
   'built package: %s loads neither the HTTP server nor the formats of schemas',

@@ -44,7 +44,10 @@ function inputBytes(): number | undefined {
 }
 
 const code = await run(process.argv.slice(2), {
-  stdin: process.stdin,
+  // Node sets the stream up at its first use, and few commands read it.
+  get stdin() {
+    return process.stdin;
+  },
   stdout: process.stdout,
   stderr: process.stderr,
   env: process.env,

@@ -38,11 +38,52 @@ import { addWhy } from './commands/why/command.ts';
 import type { CliIo } from './io.ts';
 import { packageVersion } from './package-version.ts';
 
+/** In the order of the help. */
+const NOUNS: ReadonlyMap<string, (program: CliCommand) => void> = new Map([
+  ['topic', addTopic],
+  ['produce', addProduce],
+  ['consume', addConsume],
+  ['group', addGroup],
+  ['queue', addQueue],
+  ['dead-letter', addDeadLetter],
+  ['txn', addTransaction],
+  ['user', addUser],
+  ['profile', addProfile],
+  ['cluster', addCluster],
+  ['broker', addBroker],
+  ['acl', addAcl],
+  ['quota', addQuota],
+  ['why', addWhy],
+  ['leader', addLeader],
+  ['replica', addReplica],
+  ['reassign', addReassign],
+  ['storage', addStorage],
+  ['backup', addBackup],
+  ['mirror', addMirror],
+  ['connect', addConnect],
+  ['outbox', addOutbox],
+  ['registry', addRegistry],
+  ['schema', addSchema],
+  ['streams', addStreams],
+  ['console', addConsole],
+  ['gateway', addGateway],
+  ['debug', addDebug],
+  ['server', addServer],
+  ['security', addSecurity],
+  ['dev', addDev],
+  ['chaos', addChaos],
+  ['kafka-tools', addKafkaTools],
+  ['completion', addCompletion],
+  ['version', addVersion],
+]);
+
 /**
  * Builds the tree of commands: nouns first, then verbs. The code of a command is imported when it runs, so that help
  * and usage errors appear at once.
+ *
+ * @param argv with these, the tree may lack the nouns that they do not need
  */
-export function buildProgram(io: CliIo, act: Act): CliCommand {
+export function buildProgram(io: CliIo, act: Act, argv: readonly string[] = []): CliCommand {
   const program = new CliCommand('moldau', act)
     .description('Moldau: an event-streaming platform')
     .option(
@@ -78,42 +119,23 @@ export function buildProgram(io: CliIo, act: Act): CliCommand {
     .command('help [commands...]')
     .description('show help for a command, such as help topic create')
     .action((names: string[]) => commandOf(program, names).outputHelp());
-  addTopic(program);
-  addProduce(program);
-  addConsume(program);
-  addGroup(program);
-  addQueue(program);
-  addDeadLetter(program);
-  addTransaction(program);
-  addUser(program);
-  addProfile(program);
-  addCluster(program);
-  addBroker(program);
-  addAcl(program);
-  addQuota(program);
-  addWhy(program);
-  addLeader(program);
-  addReplica(program);
-  addReassign(program);
-  addStorage(program);
-  addBackup(program);
-  addMirror(program);
-  addConnect(program);
-  addOutbox(program);
-  addRegistry(program);
-  addSchema(program);
-  addStreams(program);
-  addConsole(program);
-  addGateway(program);
-  addDebug(program);
-  addServer(program);
-  addSecurity(program);
-  addDev(program);
-  addChaos(program);
-  addKafkaTools(program);
-  addCompletion(program);
-  addVersion(program);
+  // To build all nouns takes a tenth of a short command. The hint for `topic consume` needs both of its nouns.
+  const first = firstOperand(program, argv);
+  const needsAll = first === undefined || first === 'completion' || !NOUNS.has(first);
+  for (const [noun, add] of NOUNS) if (needsAll || argv.includes(noun)) add(program);
   return program;
+}
+
+/** Returns the first word after the global options; undefined if there is none, or another option comes before it. */
+function firstOperand(program: Command, argv: readonly string[]): string | undefined {
+  for (let at = 0; at < argv.length; at++) {
+    const word = argv[at];
+    if (!word?.startsWith('-')) return word;
+    const option = program.options.find(({ short, long }) => word === short || word === long);
+    if (option === undefined) break;
+    if (option.required) at++;
+  }
+  return undefined;
 }
 
 /** @throws CommanderError for an unknown command */

@@ -1,5 +1,5 @@
 import { type Command, CommanderError } from 'commander';
-import type { Invocation } from './cli-command.ts';
+import type { Act, Invocation } from './cli-command.ts';
 import { CliError, EXIT, explain } from './cli-error.ts';
 import { Context, type GlobalOptions } from './context.ts';
 import { checkGlobalOptions } from './declarations.ts';
@@ -15,9 +15,10 @@ import { buildProgram } from './program.ts';
  */
 export async function run(argv: readonly string[], io: CliIo): Promise<number> {
   let code: number = EXIT.done;
-  const program = buildProgram(io, async (invocation) => {
+  const act: Act = async (invocation) => {
     code = await runCommand(invocation, io);
-  });
+  };
+  const program = buildProgram(io, act, argv);
   if (argv.length === 0) {
     program.outputHelp();
     return EXIT.done;
