@@ -1,3 +1,4 @@
+import { createHash } from 'node:crypto';
 import { constants, zstdCompressSync } from 'node:zlib';
 import { bytesEqual, concatBytes, MalformedBytesError, pureChecksum, utf8Decode, utf8Encode } from '@moldau/base';
 import { NodeTimers, nodeCompression, systemClock } from '@moldau/host';
@@ -195,6 +196,23 @@ describe.each(CODECS)('codec %s', (_, compress, decompress) => {
     expect(steps).toBeGreaterThan(2);
   });
 
+  test.each([0, 14, 15, 60, 61, 257, 270, 70_000])(
+    'bytes that hardly shrink fit, with a match after each %i',
+    (gap) => {
+      for (const size of [13, 32 * 1024, 64 * 1024, 128 * 1024 + 1]) {
+        const bytes = createHash('shake128', { outputLength: size }).digest();
+        for (let at = 4096; at + 4 < size; at += gap + 4) bytes.copyWithin(at, at % 1999, (at % 1999) + 4);
+        expect(bytesEqual(run(decompress(compress(bytes), size)).value, bytes)).toBe(true);
+      }
+    },
+  );
+
+  test('the result does not depend on earlier input', () => {
+    const first = compress(utf8Encode(TEXT));
+    compress(utf8Encode(`Later: ${TEXT}`.repeat(200)));
+    expect(compress(utf8Encode(TEXT))).toEqual(first);
+  });
+
   test('corrupted bytes cause a MalformedBytesError or stay within the limit', async () => {
     const good = compress(utf8Encode(Array.from({ length: 200 }, (__, index) => `${index ** 2} springs`).join()));
     const spoilt = fc
@@ -222,6 +240,15 @@ describe.each(CODECS)('codec %s', (_, compress, decompress) => {
       { numRuns: 1000 },
     );
   });
+});
+
+test('lz4: a higher level gives fewer bytes, which a strict decoder accepts', () => {
+  const bytes = utf8Encode(Array.from({ length: 20_000 }, (_, index) => `${index ** 2} springs`).join());
+  const frames = [1, 9, 10, 17].map((level) => run(compressLz4(bytes, level)).value);
+  const sizes = frames.map((frame) => frame.length);
+  expect(sizes).toEqual([...new Set(sizes)].sort((left, right) => right - left));
+  for (const frame of frames)
+    expect(bytesEqual(run(lz4Steps(frame, { bytesMax: MIB, isStrict: true })).value, bytes)).toBe(true);
 });
 
 test('decompression: a few bytes cannot claim a large buffer', () => {

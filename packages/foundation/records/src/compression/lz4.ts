@@ -12,9 +12,9 @@
 import { type Lz4BlockDecoder, MalformedBytesError } from '@moldau/base';
 import type { Decoding } from './decoding.ts';
 import { GrowingBytes, viewOf } from './growing-bytes.ts';
-import { hashOf, matchLength, newHashTable } from './matches.ts';
+import { longMatches, MATCH_BYTES_MIN, quickMatches } from './matches.ts';
 import { skippableFrameEnd } from './skippable-frame.ts';
-import { lz4InStrides, type Range } from './strides.ts';
+import { copyInStrides, lz4InStrides, type Range, STRIDE_BYTES } from './strides.ts';
 import { xxhash32 } from './xxhash32.ts';
 
 const MAGIC = 0x184d_2204;
@@ -36,14 +36,14 @@ const BLOCK_BYTES: ReadonlyMap<number, number> = new Map([
   [7, 4096 * 1024],
 ]);
 /** Block size that the compressor writes. A match can reach every position in such a block. */
-const WRITTEN_KIND = 4;
 const WRITTEN_BYTES = 64 * 1024;
-const REACH = 2 ** 16;
-const MATCH_BYTES_MIN = 4;
+/** The magic, independent blocks of that size without checksums, and the checksum of these two bytes. */
+const WRITTEN_HEADER = Uint8Array.of(0x04, 0x22, 0x4d, 0x18, (VERSION << 6) | INDEPENDENT, 4 << 4, 0x82);
 /** A match must begin at least this many bytes before the end of a block, and end at least five bytes before it. */
 const MATCH_START_MARGIN = 12;
 const MATCH_END_MARGIN = 5;
-/** Number of candidates tried for each match at the highest level. */
+const QUICK_LEVEL_MAX = 9;
+/** Twice the number of candidates tried for each match at the highest level. */
 const TRIES_MAX = 256;
 const LEVEL_MAX = 17;
 /** Bytes processed in one step, up to the end of a block: a few ms. */
@@ -208,111 +208,64 @@ function decompressBlock(bytes: Uint8Array, view: DataView, block: Range, out: G
 }
 
 /**
- * Compresses in steps, between which the event loop can do other work. The level, from 1 to 17, sets how many
- * candidates are tried for each match.
+ * Compresses in steps, between which the event loop can do other work. The level is from 1 to 17. As in Kafka, the
+ * default of 9 takes the first match that it finds. Lower levels skip more input, and higher ones try more matches.
  */
 export function* compressLz4(bytes: Uint8Array, level: number): Generator<void, Uint8Array> {
-  const out = new GrowingBytes(Number.MAX_SAFE_INTEGER, bytes.length);
-  const descriptor = Uint8Array.of((VERSION << 6) | INDEPENDENT, WRITTEN_KIND << 4);
-  appendUint32(out, MAGIC);
-  out.append(descriptor);
-  out.byte(checksumOf(descriptor));
-  const compressor = new BlockCompressor(Math.max(1, Math.round(TRIES_MAX ** (level / LEVEL_MAX) / 2)));
+  const blockCount = Math.ceil(bytes.length / WRITTEN_BYTES);
+  // Before a block is replaced by its plain bytes, it may have grown by one byte for each 255.
+  const growthBytes = Math.ceil(Math.min(bytes.length, WRITTEN_BYTES) / 255) + 2;
+  const out = new Uint8Array(WRITTEN_HEADER.length + bytes.length + 4 * (blockCount + 1) + growthBytes + STRIDE_BYTES);
+  const target = viewOf(out);
+  out.set(WRITTEN_HEADER);
+  let length = WRITTEN_HEADER.length;
   for (let position = 0; position < bytes.length; position += WRITTEN_BYTES) {
+    if (position > 0 && (level > QUICK_LEVEL_MAX || position % STEP_BYTES === 0)) yield;
     const block = bytes.subarray(position, position + WRITTEN_BYTES);
-    const compressed = compressor.compress(block);
-    const isSmaller = compressed.length < block.length;
-    appendUint32(out, isSmaller ? compressed.length : block.length + STORED);
-    out.append(isSmaller ? compressed : block);
-    yield;
+    const start = length + 4;
+    const size = writeBlock(viewOf(block), level, target, start) - start;
+    const isSmaller = size < block.length;
+    if (!isSmaller) out.set(block, start);
+    target.setUint32(length, isSmaller ? size : block.length + STORED, true);
+    length = start + Math.min(size, block.length);
   }
-  appendUint32(out, 0);
-  return out.finish();
+  target.setUint32(length, 0);
+  return out.subarray(0, length + 4);
 }
 
-class BlockCompressor {
-  readonly #tries: number;
-  readonly #latest = newHashTable();
-  /** For each position of the block, the previous position with the same hash. */
-  readonly #before = new Int32Array(WRITTEN_BYTES);
-
-  constructor(tries: number) {
-    this.#tries = tries;
+/** Like the functions below, it writes at a position of `target`, and returns the position after what it has written. */
+function writeBlock(block: DataView, level: number, target: DataView, start: number): number {
+  const limits = { startBefore: block.byteLength - MATCH_START_MARGIN, end: block.byteLength - MATCH_END_MARGIN };
+  const matches =
+    level > QUICK_LEVEL_MAX
+      ? longMatches(block, limits, Math.round(TRIES_MAX ** (level / LEVEL_MAX) / 2))
+      : quickMatches(block, limits, (level + 3) >>> 1);
+  let at = start;
+  let literal = 0;
+  for (let index = 0; index < matches.length; index += 3) {
+    const position = matches[index] ?? 0;
+    const length = matches[index + 2] ?? 0;
+    const rest = length - MATCH_BYTES_MIN;
+    at = writeToken(position - literal, rest, target, at);
+    at = copyInStrides(block, literal, position, target, at);
+    target.setUint16(at, matches[index + 1] ?? 0, true);
+    at = rest < 15 ? at + 2 : writeLength(rest - 15, target, at + 2);
+    literal = position + length;
   }
-
-  compress(block: Uint8Array): Uint8Array {
-    const out = new GrowingBytes(Number.MAX_SAFE_INTEGER, block.length + 64);
-    this.#latest.fill(-1);
-    let literal = 0;
-    for (let position = 0; position < block.length - MATCH_START_MARGIN; ) {
-      const match = this.#longest(block, position);
-      const length = match % REACH;
-      const at = (match - length) / REACH;
-      if (length < MATCH_BYTES_MIN) {
-        position++;
-        continue;
-      }
-      appendLiterals(out, block, literal, position, length - MATCH_BYTES_MIN);
-      appendMatch(out, position - at, length - MATCH_BYTES_MIN);
-      // Enter the positions within the match too, so that later matches can find them.
-      for (let inside = position + 1; inside < position + length; inside++) this.#enter(block, inside);
-      position += length;
-      literal = position;
-    }
-    appendLiterals(out, block, literal, block.length, 0);
-    return out.finish();
-  }
-
-  /**
-   * Returns the start of the longest match times 2^16, plus its length; 0 if there is none. Packed into one number to
-   * avoid an object per position.
-   */
-  #longest(block: Uint8Array, position: number): number {
-    const end = block.length - MATCH_END_MARGIN;
-    let candidate = this.#enter(block, position);
-    let at = 0;
-    let longest = 0;
-    for (let tries = this.#tries; tries > 0 && candidate >= 0; tries--) {
-      // A longer match must also have the same byte at this position.
-      if (block[candidate + longest] === block[position + longest]) {
-        const length = matchLength(block, candidate, position, end);
-        if (length > longest) [at, longest] = [candidate, length];
-      }
-      candidate = this.#before[candidate] ?? -1;
-    }
-    return at * REACH + longest;
-  }
-
-  /** Enters a position, and returns the previous one with the same hash. */
-  #enter(block: Uint8Array, position: number): number {
-    const hash = hashOf(block, position);
-    const before = this.#latest[hash] ?? -1;
-    this.#before[position] = before;
-    this.#latest[hash] = position;
-    return before;
-  }
+  at = writeToken(block.byteLength - literal, 0, target, at);
+  return copyInStrides(block, literal, block.byteLength, target, at);
 }
 
-/** Appends literals, with the length of the match that follows minus MATCH_BYTES_MIN. */
-function appendLiterals(out: GrowingBytes, block: Uint8Array, start: number, end: number, match: number): void {
-  const count = end - start;
-  out.byte((Math.min(15, count) << 4) | Math.min(15, match));
-  if (count >= 15) appendRest(out, count - 15);
-  out.append(block, start, end);
+/** @param match the length of the match that follows, minus MATCH_BYTES_MIN */
+function writeToken(literals: number, match: number, target: DataView, at: number): number {
+  target.setUint8(at, (Math.min(15, literals) << 4) | Math.min(15, match));
+  return literals < 15 ? at + 1 : writeLength(literals - 15, target, at + 1);
 }
 
-function appendMatch(out: GrowingBytes, distance: number, length: number): void {
-  out.byte(distance & 0xff);
-  out.byte(distance >>> 8);
-  if (length >= 15) appendRest(out, length - 15);
-}
-
-function appendRest(out: GrowingBytes, rest: number): void {
-  let left = rest;
-  for (; left >= 255; left -= 255) out.byte(255);
-  out.byte(left);
-}
-
-function appendUint32(out: GrowingBytes, value: number): void {
-  for (const shift of [0, 8, 16, 24]) out.byte((value >>> shift) & 0xff);
+function writeLength(length: number, target: DataView, start: number): number {
+  let at = start;
+  let left = length;
+  for (; left >= 255; left -= 255) target.setUint8(at++, 255);
+  target.setUint8(at, left);
+  return at + 1;
 }

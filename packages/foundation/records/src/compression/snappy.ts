@@ -13,8 +13,8 @@
 import { ExpansionError, MalformedBytesError } from '@moldau/base';
 import type { Decoding } from './decoding.ts';
 import { GrowingBytes, viewOf } from './growing-bytes.ts';
-import { hashOf, matchLength, newHashTable } from './matches.ts';
-import { snappyInStrides } from './strides.ts';
+import { MATCH_BYTES_MIN, quickMatches } from './matches.ts';
+import { copyInStrides, STRIDE_BYTES, snappyInStrides } from './strides.ts';
 
 const MAGIC = Uint8Array.of(0x82, 0x53, 0x4e, 0x41, 0x50, 0x50, 0x59, 0);
 const FRAME_HEADER_BYTES = 16;
@@ -26,7 +26,9 @@ const RATIO_MAX = 22;
 /** Bytes processed in one step: 1 to 2 ms. */
 const STEP_BYTES = 256 * 1024;
 
-const MATCH_BYTES_MIN = 4;
+/** How soon the search for matches begins to skip input. */
+const PATIENCE = 5;
+const SHORT_LITERAL_BYTES_MAX = 60;
 const COPY_BYTES_MAX = 64;
 
 /** Decompresses in steps, between which the event loop can do other work. @throws MalformedBytesError */
@@ -132,68 +134,66 @@ function littleEndian(bytes: Uint8Array, position: number, count: number): numbe
 
 /** Compresses in steps, between which the event loop can do other work. */
 export function* compressSnappy(bytes: Uint8Array): Generator<void, Uint8Array> {
-  const out = new GrowingBytes(Number.MAX_SAFE_INTEGER, bytes.length);
-  const header = new Uint8Array(FRAME_HEADER_BYTES);
-  header.set(MAGIC);
-  new DataView(header.buffer).setInt32(8, VERSION);
-  new DataView(header.buffer).setInt32(12, VERSION);
-  out.append(header);
-  const table = newHashTable();
+  // A block adds two lengths and the tag of its last literal. Each other tag is followed by a copy that saves a byte, so
+  // only long literals add more: two bytes at most.
+  const growthBytes =
+    10 * Math.ceil(bytes.length / BLOCK_BYTES) + 2 * Math.ceil(bytes.length / SHORT_LITERAL_BYTES_MAX);
+  const out = new Uint8Array(FRAME_HEADER_BYTES + bytes.length + growthBytes + STRIDE_BYTES);
+  const target = viewOf(out);
+  out.set(MAGIC);
+  target.setInt32(8, VERSION);
+  target.setInt32(12, VERSION);
+  let length = FRAME_HEADER_BYTES;
   for (let position = 0; position < bytes.length; position += BLOCK_BYTES) {
-    const block = compressBlock(bytes.subarray(position, position + BLOCK_BYTES), table);
-    for (const shift of [24, 16, 8, 0]) out.byte((block.length >>> shift) & 0xff);
-    out.append(block);
-    if (position % STEP_BYTES === STEP_BYTES - BLOCK_BYTES) yield;
+    if (position > 0 && position % STEP_BYTES === 0) yield;
+    const end = writeBlock(viewOf(bytes.subarray(position, position + BLOCK_BYTES)), target, length + 4);
+    target.setInt32(length, end - length - 4);
+    length = end;
   }
-  return out.finish();
+  return out.subarray(0, length);
 }
 
-function compressBlock(block: Uint8Array, table: Int32Array): Uint8Array {
-  const out = new GrowingBytes(Number.MAX_SAFE_INTEGER, block.length + 16);
-  appendLength(out, block.length);
-  table.fill(-1);
+/** Like the functions below, it writes at a position of `target`, and returns the position after what it has written. */
+function writeBlock(block: DataView, target: DataView, start: number): number {
+  const end = block.byteLength;
+  let at = start;
+  let rest = end;
+  for (; rest >= 0x80; rest >>>= 7) target.setUint8(at++, (rest & 0x7f) | 0x80);
+  target.setUint8(at++, rest);
+  const matches = quickMatches(block, { startBefore: end - MATCH_BYTES_MIN, end }, PATIENCE);
   let literal = 0;
-  for (let position = 0; position + MATCH_BYTES_MIN <= block.length; ) {
-    const hash = hashOf(block, position);
-    const candidate = table[hash] ?? -1;
-    table[hash] = position;
-    const length = candidate < 0 ? 0 : matchLength(block, candidate, position, block.length);
-    if (length < MATCH_BYTES_MIN) {
-      position++;
-      continue;
-    }
-    appendLiteral(out, block, literal, position);
-    appendCopies(out, position - candidate, length);
-    position += length;
-    literal = position;
+  for (let index = 0; index < matches.length; index += 3) {
+    const position = matches[index] ?? 0;
+    const length = matches[index + 2] ?? 0;
+    if (position > literal)
+      at = copyInStrides(block, literal, position, target, writeTag(position - literal, target, at));
+    at = writeCopies(matches[index + 1] ?? 0, length, target, at);
+    literal = position + length;
   }
-  appendLiteral(out, block, literal, block.length);
-  return out.finish();
+  return end > literal ? copyInStrides(block, literal, end, target, writeTag(end - literal, target, at)) : at;
 }
 
-function appendLength(out: GrowingBytes, length: number): void {
-  let rest = length;
-  for (; rest >= 0x80; rest >>>= 7) out.byte((rest & 0x7f) | 0x80);
-  out.byte(rest);
-}
-
-function appendLiteral(out: GrowingBytes, block: Uint8Array, start: number, end: number): void {
-  const short = end - start - 1;
-  if (short < 0) return;
-  if (short < 60) out.byte(short << 2);
-  else {
-    const isLong = short >= 256;
-    out.byte((isLong ? 61 : 60) << 2);
-    out.byte(short & 0xff);
-    if (isLong) out.byte(short >>> 8);
+function writeTag(literalBytes: number, target: DataView, at: number): number {
+  if (literalBytes <= SHORT_LITERAL_BYTES_MAX) {
+    target.setUint8(at, (literalBytes - 1) << 2);
+    return at + 1;
   }
-  out.append(block, start, end);
+  const extra = literalBytes > 256 ? 2 : 1;
+  target.setUint8(at, (59 + extra) << 2);
+  target.setUint16(at + 1, literalBytes - 1, true);
+  return at + 1 + extra;
 }
 
-function appendCopies(out: GrowingBytes, distance: number, length: number): void {
+function writeCopies(distance: number, length: number, target: DataView, start: number): number {
+  if (length < 12 && distance < 2048) {
+    target.setUint16(start, ((((distance >>> 8) << 5) | ((length - 4) << 2) | 1) << 8) | (distance & 0xff));
+    return start + 2;
+  }
+  let at = start;
   for (let rest = length; rest > 0; rest -= COPY_BYTES_MAX) {
-    out.byte(((Math.min(rest, COPY_BYTES_MAX) - 1) << 2) | 2);
-    out.byte(distance & 0xff);
-    out.byte(distance >>> 8);
+    target.setUint8(at, ((Math.min(rest, COPY_BYTES_MAX) - 1) << 2) | 2);
+    target.setUint16(at + 1, distance, true);
+    at += 3;
   }
+  return at;
 }

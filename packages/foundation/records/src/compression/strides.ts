@@ -7,7 +7,7 @@
  */
 import type { GrowingBytes } from './growing-bytes.ts';
 
-const STRIDE_BYTES = 16;
+export const STRIDE_BYTES = 16;
 /** A stride is copied in pieces of this size, so it may overlap with a source that lies at least so far back. */
 const DISTANCE_MIN = 8;
 /** Longest match in these loops: a multiple of a stride, and more than snappy has. */
@@ -90,6 +90,16 @@ export function snappyInStrides(
   }
   out.length = length;
   return position;
+}
+
+/** Copies a range for a compressor, and returns its end in `target`, where a further stride must fit. */
+export function copyInStrides(source: DataView, start: number, end: number, target: DataView, to: number): number {
+  const stridesEnd = Math.min(end, source.byteLength - STRIDE_BYTES);
+  const shift = to - start;
+  let from = start;
+  for (; from < stridesEnd; from += STRIDE_BYTES) copyStride(source, from, target, from + shift);
+  for (; from < end; from++) target.setUint8(from + shift, source.getUint8(from));
+  return end + shift;
 }
 
 function copyStride(source: DataView, from: number, target: DataView, to: number): void {

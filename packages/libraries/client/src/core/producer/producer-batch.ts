@@ -6,6 +6,7 @@ import {
   BatchBuilder,
   type Codec,
   compress,
+  DEFAULT_LEVELS,
   parseBatchHeader,
   type RecordData,
   readBatchRecords,
@@ -48,9 +49,6 @@ export interface ProducerIdentity {
   readonly producerId: number;
   readonly producerEpoch: number;
 }
-
-/** Compression levels: the defaults of Kafka's producers. -1 is the default of zlib. Snappy has no levels. */
-const LEVELS: Readonly<Record<Codec, number>> = { gzip: -1, snappy: 0, lz4: 9, zstd: 3 };
 
 /**
  * Placeholder. Most batches get a sequence number before they are sent, which changes the checksum, so it is calculated
@@ -215,7 +213,7 @@ export class ProducerBatch implements InFlightBatch {
 
   async #compress(ports: ClientPorts, codec: Codec): Promise<void> {
     const bytes = this.#finish();
-    const records = await compress(ports, codec, bytes.subarray(BATCH_HEADER_BYTES), LEVELS[codec]);
+    const records = await compress(ports, codec, bytes.subarray(BATCH_HEADER_BYTES), DEFAULT_LEVELS[codec]);
     if (BATCH_HEADER_BYTES + records.length >= bytes.length) return;
     this.#compressed = withRecords(bytes, records, codec, ports.checksum);
   }
