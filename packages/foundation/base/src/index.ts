@@ -45,7 +45,7 @@ export * from './ids.ts';
 export { ENCODINGS, type Encoding, inUtf8, textChunks, textIn, utf8Text } from './input/encodings.ts';
 export { InputError } from './input/input-error.ts';
 export { type JsonPart, jsonPartBytes, jsonRecordOf } from './input/json-record.ts';
-export { lines } from './input/lines.ts';
+export { lines, linesByChunk } from './input/lines.ts';
 export { quoted, shortened } from './input/shortened.ts';
 export { bytesOfString } from './input/string-bytes.ts';
 export { unixMsProblem } from './input/unix-ms.ts';

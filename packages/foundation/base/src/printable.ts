@@ -1,5 +1,6 @@
 /** Control characters, Unicode's line ends, and the characters that reverse the direction of the text after them. */
 const UNPRINTABLE = /[\p{Cc}\u2028\u2029\u202a-\u202e\u2066-\u2069]/gu;
+const UNPRINTABLE_IN_LINES = RegExp(`[${UNPRINTABLE.source}--[\\n\\t]]`, 'gv');
 
 /**
  * Returns text of users or peers as one line that a terminal only displays. Other characters become escapes such as
@@ -11,7 +12,7 @@ export function printable(text: string): string {
 
 /** Like {@link printable}, but keeps line feeds and tabs. */
 export function printableLines(text: string): string {
-  return text.replace(UNPRINTABLE, (found) => (found === '\n' || found === '\t' ? found : escapeCharacter(found)));
+  return text.replace(UNPRINTABLE_IN_LINES, escapeCharacter);
 }
 
 function escapeCharacter(character: string): string {

@@ -123,9 +123,9 @@ describe('json', () => {
 
 describe('record format', () => {
   test('verbs, escapes and plain text; a value is written byte for byte', () => {
-    const bytes = recordFormat('%t/%p@%o %k [%h] %d 100%%\\n')(MESSAGE);
+    const bytes = recordFormat('%t/%p@%o %k [%h] %d 100%%\\n')([MESSAGE]);
     expect(Buffer.from(bytes).toString()).toBe('t/1@7 k [a=1,b=] 1970-01-01T00:00:00.000Z 100%\n');
-    expect([...recordFormat('%v')(MESSAGE)]).toEqual([255, 0]);
+    expect([...recordFormat('%v')([MESSAGE])]).toEqual([255, 0]);
   });
 
   test.each(['%x', '%'])('%j is rejected, with the list of verbs', (format) => {

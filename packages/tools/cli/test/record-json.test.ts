@@ -3,7 +3,7 @@ import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { recordMaker } from '../src/commands/produce/record-maker.ts';
 import { toJson } from '../src/output/json.ts';
-import { jsonRecord } from '../src/output/record-json.ts';
+import { jsonLines, jsonRecord } from '../src/output/record-json.ts';
 
 test('record JSON: every record can be converted to a line and back', async () => {
   const toRecord = recordMaker({ input: 'jsonl' }, () => undefined).recordOf;
@@ -25,6 +25,7 @@ test('record JSON: every record can be converted to a line and back', async () =
         ...sent,
       };
       const line = Buffer.from(toJson(jsonRecord(message as never)));
+      expect(jsonLines([message as never])).toBe(`${line}\n`);
       expect(toRecord(line)).toEqual({ ...sent, timestamp: at, partition: undefined });
     }),
     { seed: propertySeed(20_260_101), numRuns: 300 },

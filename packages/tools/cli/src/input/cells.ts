@@ -17,6 +17,8 @@ export function unquoted(line: string): string {
 
 /** Reads one row after the other. */
 export class CellReader {
+  readonly #separator: string;
+  readonly #trims: boolean;
   readonly #parser: Parser;
   /**
    * What the parser gets for each line end. It leaves the last bytes of its input unread, as they might begin a separator or a blank.
@@ -30,6 +32,8 @@ export class CellReader {
 
   /** @param trims whether to remove the blanks around cells */
   constructor(separator: string, trims: boolean) {
+    this.#separator = separator;
+    this.#trims = trims;
     this.#lineEnd = '\n'.repeat(Buffer.byteLength(separator) + 3);
     const edge = RegExp.escape(separator);
     const blanks = separator.includes(' ') ? '' : ' *';
@@ -57,6 +61,8 @@ export class CellReader {
   /** Returns the cells of the row that ends with this line; undefined if the row goes on. @throws CliError */
   read(given: string): readonly string[] | undefined {
     if (!this.isOpen && given.trim() === '') return [];
+    // The parser takes ten times as long for such a row.
+    if (!this.isOpen && !this.#trims && !given.includes('"')) return given.split(this.#separator);
     // Blanks around a quoted cell are never data. The parser drops them only together with those of other cells.
     const line = !this.isOpen && / "|" /.test(given) ? given.replace(this.#quotedCell, '$1') : given;
     this.#text += `${line}\n`;

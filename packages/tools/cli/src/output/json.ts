@@ -62,7 +62,7 @@ function withBigints(this: Readonly<Record<string, unknown>>, name: string, conv
   return isStringifiable(this[name]) ? this[name] : converted;
 }
 
-function bigintJson(value: bigint): number | string {
+export function bigintJson(value: bigint): number | string {
   const number = Number(value);
   return Number.isSafeInteger(number) ? number : String(value);
 }

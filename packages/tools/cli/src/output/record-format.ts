@@ -24,7 +24,7 @@ export const FORMAT_HELP =
   '%t topic, %p partition, %o offset, %k key, %v value, %V version, %h headers, %d time, %% a percent sign; \\n and \\t. No line end is added';
 
 /**
- * Returns a function that prints a record by a printf-like format. Keys and values are written unchanged, except to
+ * Returns a function that prints records by a printf-like format. Keys and values are written unchanged, except to
  * a terminal, which would obey their control characters.
  *
  * @throws CliError
@@ -32,7 +32,7 @@ export const FORMAT_HELP =
 export function recordFormat(
   format: string,
   { isTerminal = false }: { readonly isTerminal?: boolean | undefined } = {},
-): (message: ShownRecord) => Uint8Array {
+): (messages: readonly ShownRecord[]) => Uint8Array {
   const parts: (string | ((message: ShownRecord) => string | Uint8Array))[] = [];
   for (const [token, escaped, verb] of format.matchAll(/\\(.)|%(.?)|[^\\%]+|\\$/gsu)) {
     if (escaped !== undefined) parts.push(unescapeText(token));
@@ -44,7 +44,16 @@ export function recordFormat(
       parts.push(isTerminal ? (message) => printableLines(Buffer.from(show(message)).toString()) : show);
     }
   }
-  return (message) => Buffer.concat(parts.map((part) => bytesOf(typeof part === 'string' ? part : part(message))));
+  const shows = parts.map((part) => (typeof part === 'string' ? constant(Buffer.from(part)) : part));
+  return (messages) => {
+    const pieces: Uint8Array[] = [];
+    for (const message of messages) for (const show of shows) pieces.push(bytesOf(show(message)));
+    return Buffer.concat(pieces);
+  };
+}
+
+function constant(bytes: Uint8Array): () => Uint8Array {
+  return () => bytes;
 }
 
 function bytesOf(part: string | Uint8Array): Uint8Array {

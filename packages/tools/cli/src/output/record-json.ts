@@ -1,5 +1,6 @@
-import { utf8Decode } from '@moldau/base';
+import { printableLines, utf8Decode } from '@moldau/base';
 import type { Message, RecordHeader } from '@moldau/client';
+import { bigintJson } from './json.ts';
 
 /** UTF-8 text as a string, other bytes as `{"base64": "..."}`. */
 export type JsonBytes = string | { readonly base64: string } | null;
@@ -11,7 +12,8 @@ export type ShownRecord = Message & { readonly version?: string };
 export interface JsonRecord {
   readonly topic: string;
   readonly partition: number;
-  readonly offset: bigint;
+  /** A string only above 2^53. */
+  readonly offset: number | string;
   readonly version?: string;
   readonly timestamp: number;
   readonly key: JsonBytes;
@@ -29,13 +31,20 @@ export function jsonRecord(message: ShownRecord): JsonRecord {
   return {
     topic,
     partition,
-    offset,
+    offset: bigintJson(offset),
     ...(version !== undefined && { version }),
     timestamp,
     key: jsonBytes(key),
     value: jsonBytes(value),
     headers: jsonHeaders(headers),
   };
+}
+
+/** Gives the same text as `toJson` for each record. That function's replacer takes several times as long. */
+export function jsonLines(messages: readonly ShownRecord[]): string {
+  let text = '';
+  for (const message of messages) text += `${JSON.stringify(jsonRecord(message))}\n`;
+  return printableLines(text);
 }
 
 export function jsonHeaders(headers: readonly RecordHeader[]): readonly JsonHeader[] {

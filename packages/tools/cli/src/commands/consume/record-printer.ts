@@ -2,7 +2,7 @@ import { EXIT } from '../../cli-error.ts';
 import type { Context, OpenListing } from '../../context.ts';
 import { write } from '../../io.ts';
 import { recordFormat } from '../../output/record-format.ts';
-import { type JsonRecord, jsonRecord, type ShownRecord } from '../../output/record-json.ts';
+import { type JsonRecord, jsonLines, jsonRecord, type ShownRecord } from '../../output/record-json.ts';
 
 /** Prints records as they arrive. */
 export interface RecordPrinter {
@@ -16,12 +16,16 @@ export function recordPrinter(context: Context, format: string | undefined): Rec
   const render = recordFormat(format ?? '%v\n', { isTerminal: context.io.stdout.isTTY });
   if (context.options.output === 'table') {
     return {
-      print: (messages) => write(context.io.stdout, Buffer.concat(messages.map(render))),
+      print: (messages) => write(context.io.stdout, render(messages)),
       end: () => Promise.resolve(EXIT.done),
     };
   }
   let listing: OpenListing<JsonRecord> | undefined;
   // Created at the first records or at the end, so that an earlier failure prints an error and not a list of records.
   const begun = (): OpenListing<JsonRecord> => (listing ??= context.listing({ kind: 'RecordList', columns: [] }));
-  return { print: (messages) => begun().add(messages.map(jsonRecord)), end: () => begun().end() };
+  const print: RecordPrinter['print'] =
+    context.options.output === 'jsonl'
+      ? (messages) => write(context.io.stdout, jsonLines(messages))
+      : (messages) => begun().add(messages.map(jsonRecord));
+  return { print, end: () => begun().end() };
 }

@@ -34,6 +34,8 @@ export class CsvRows {
   /** Undefined until it is given or a line has one. */
   #separator: string | undefined;
   #names: readonly string[] | undefined;
+  /** For each column, the JSON before its cell. */
+  #memberStarts: readonly string[] = [];
   /** The indexes of the key's and the value's column. */
   #keyIndex: number | undefined;
   #valueIndex: number | undefined;
@@ -99,9 +101,7 @@ export class CsvRows {
       );
     }
     const cellOf = (index: number | undefined): string | undefined => (index === undefined ? undefined : cells[index]);
-    const object = (): string =>
-      `{${names.map((name, index) => `${JSON.stringify(name)}:${JSON.stringify(cells[index])}`).join(',')}}`;
-    return { key: cellOf(this.#keyIndex), value: cellOf(this.#valueIndex) ?? object() };
+    return { key: cellOf(this.#keyIndex), value: cellOf(this.#valueIndex) ?? this.#objectOf(cells) };
   }
 
   /** Call it at the end of the input. @throws CliError */
@@ -109,6 +109,12 @@ export class CsvRows {
     if (this.#emptyRows > 0) this.#note(`${counted(this.#emptyRows, 'row')} of empty cells skipped`);
     if (this.#reader?.isOpen)
       throw usageError('the input ends within a quoted cell', 'look for a quote that is not closed');
+  }
+
+  #objectOf(cells: readonly string[]): string {
+    let text = '';
+    for (const [index, start] of this.#memberStarts.entries()) text += start + JSON.stringify(cells[index]);
+    return `${text}}`;
   }
 
   /** Learns the dialect from the first line of a row. Returns undefined for a line that is no row. */
@@ -157,6 +163,7 @@ export class CsvRows {
     this.#keyIndex = indexOf(this.#options.keyColumn, names);
     this.#valueIndex = indexOf(this.#options.valueColumn, names);
     this.#names = names;
+    this.#memberStarts = names.map((name, index) => `${index === 0 ? '{' : ','}${JSON.stringify(name)}:`);
   }
 }
 

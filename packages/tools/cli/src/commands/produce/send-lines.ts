@@ -1,4 +1,4 @@
-import { type Encoding, inUtf8, lines } from '@moldau/base';
+import { type Encoding, inUtf8, linesByChunk } from '@moldau/base';
 import type { ProducerRecord } from '@moldau/client';
 import { type Explanation, explain } from '../../cli-error.ts';
 import type { Context } from '../../context.ts';
@@ -35,10 +35,12 @@ export async function sendLines(sending: SendContext): Promise<Explanation | und
   const stop = (): void => void stdin.destroy();
   if (ended.aborted) stop();
   ended.addEventListener('abort', stop, { once: true });
-  const send = async (record: ProducerRecord, number: number): Promise<void> => {
+  /** Returns a promise only if the record has to wait. */
+  const send = (record: ProducerRecord, number: number): Promise<void> | undefined => {
     const where = (): string => `line ${number}`;
-    while (!ended.aborted && !atLine(where, () => enqueue(record))) await ready(ended);
+    if (!ended.aborted && !atLine(where, () => enqueue(record))) return ready(ended).then(() => send(record, number));
     progress.accepted();
+    return undefined;
   };
   // Doubtful records wait for the lines that have arrived with them, but not for later ones: `tail -f` may have none.
   const held: [record: ProducerRecord, lineNumber: number][] = [];
@@ -65,6 +67,8 @@ export async function sendLines(sending: SendContext): Promise<Explanation | und
     maker.preview?.(previewed);
     for (const line of previewed) await take(line);
   };
+  const previewWith = (previewed: Uint8Array[], line: Uint8Array): Promise<void> | undefined =>
+    previewed.push(line) === PREVIEW_LINES_MAX ? takeFirst() : undefined;
   async function* chunks(): AsyncIterable<Uint8Array> {
     for await (const chunk of progress.measured(stdin)) {
       yield chunk;
@@ -73,10 +77,13 @@ export async function sendLines(sending: SendContext): Promise<Explanation | und
     }
   }
   try {
-    for await (const line of lines(encoding === undefined ? chunks() : inUtf8(chunks(), encoding), lineBytesMax)) {
-      if (first === undefined) await take(line);
-      else if (first.push(line) === PREVIEW_LINES_MAX) await takeFirst();
-      if (ended.aborted) return undefined;
+    const input = encoding === undefined ? chunks() : inUtf8(chunks(), encoding);
+    for await (const lines of linesByChunk(input, lineBytesMax)) {
+      for (const line of lines) {
+        const waiting = first === undefined ? take(line) : previewWith(first, line);
+        if (waiting !== undefined) await waiting;
+        if (ended.aborted) return undefined;
+      }
     }
     await takeFirst();
     await release();
