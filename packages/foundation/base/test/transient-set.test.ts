@@ -2,9 +2,9 @@ import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { TransientSet } from '../src/transient-set.ts';
 
-test('a transient set has the items of a plain one, in the same order', () => {
+test('a transient set has the items of a plain one, in the same order', async () => {
   const steps = fc.array(fc.tuple(fc.constantFrom('add', 'delete', 'clear'), fc.nat(3)));
-  fc.assert(
+  await fc.assert(
     fc.property(steps, (all) => {
       const [set, plain] = [new TransientSet<number>(), new Set<number>()];
       for (const [step, item] of all) {
