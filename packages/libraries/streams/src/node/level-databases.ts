@@ -8,7 +8,7 @@ import { randomBytes } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
 import { mkdir, readdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { isError, type Random, randomUuid } from '@moldau/base';
+import { crc32c, isError, type Random, randomUuid } from '@moldau/base';
 import { NodeDisk, nativeChecksum } from '@moldau/host';
 import type { Level } from 'level';
 import type { Binary } from '../state/binary.ts';
@@ -18,6 +18,8 @@ import { StateCorruptError, type StateDirectory } from '../state/task-state.ts';
 import { isDatabaseName, openDiscardedFolder, removeFolder } from './discarded-folder.ts';
 
 const CHECKSUM_BYTES = 4;
+/** Up to this size, JavaScript has the checksum before a native call has begun. */
+const SHORT_BYTES_MAX = 256;
 /** Sizes of LevelDB's buffer and files. With the defaults of 4 and 2 MiB, a restore spends most of its time on compactions. */
 const LEVEL_SIZES = { writeBufferSize: 16 * 1024 * 1024, maxFileSize: 16 * 1024 * 1024 };
 /** Keys of one step of a compaction. A step cannot be cancelled, so a task that closes waits for it. */
@@ -142,7 +144,11 @@ function operationOf([binary, value]: Write) {
 }
 
 function checksumOf(key: Buffer, value: Uint8Array): number {
-  return nativeChecksum.crc32c(value, nativeChecksum.crc32c(key));
+  return continueChecksum(value, continueChecksum(key, 0));
+}
+
+function continueChecksum(bytes: Uint8Array, previous: number): number {
+  return bytes.length <= SHORT_BYTES_MAX ? crc32c(bytes, previous) : nativeChecksum.crc32c(bytes, previous);
 }
 
 function verifyChecksum(key: Buffer, stored: Buffer, path: string): Uint8Array {
