@@ -1,9 +1,7 @@
 import { type AbortSignalLike, LogThrottle } from '@moldau/base';
 import type { RecordData } from '@moldau/records';
 import { murmur2 } from '@moldau/records';
-import type { HandlerCall } from '../base/closing.ts';
 import { MoldauError } from '../base/errors.ts';
-import { partitionKey } from '../base/partition-name.ts';
 import { abortable, delay, LinkedAbortController, throwIfAborted } from '../base/waiting.ts';
 import type { Standby } from '../cluster/standby.ts';
 import type { ClientPorts } from '../ports/ports.ts';
@@ -47,7 +45,8 @@ export interface RunParts<K, V> {
   readonly recover: () => Promise<boolean>;
 }
 
-interface Job<K, V> extends KeyedMessage<K, V> {
+interface Job<K, V> {
+  readonly taken: KeyedMessage<K, V>;
   /** Records of one lane are handled one after the other. */
   readonly lane: string | undefined;
 }
@@ -153,23 +152,26 @@ export class RecordRun<K, V> {
   }
 
   /** Whether the transaction gets no more records. */
-  #isFull(nowMs: number): boolean {
+  #isFull(): boolean {
     if (this.#held === undefined) return false;
+    const nowMs = this.#parts.ports.clock.nowMs();
     return this.#hasLast || this.#settings.signal?.aborted === true || nowMs >= this.#heldSinceMs + TRANSACTION_MS;
   }
 
   async #takeAll(): Promise<void> {
-    const { clock } = this.#parts.ports;
     let count = 0;
-    while (!this.#aborter.aborted && !this.#isFull(clock.nowMs())) {
+    while (!this.#aborter.aborted && !this.#isFull()) {
       // Created before the checks, so that it includes all later events.
       const event = this.#parts.nextEvent();
       const taken = this.#takeSome();
-      if (taken.length > 0 && this.#settings.delivery === 'at-most-once') await this.#commitFirst(taken);
+      const commitsFirst = taken.length > 0 && this.#settings.delivery === 'at-most-once';
+      if (commitsFirst) await this.#commitFirst(taken);
       this.#start();
       const isIdle = taken.length === 0 && this.#lanes.runningCount === 0 && !this.#lanes.hasParked;
       if (isIdle && (this.#heldSinceMs < Infinity || this.#parts.readers.isAtEnd)) return;
-      if (taken.length === 0) await event;
+      // A commit may have waited for events itself, and then this one never comes.
+      const isSaturated = !commitsFirst && this.#lanes.runningCount >= this.#settings.concurrency;
+      if (taken.length === 0 || isSaturated) await event;
       count += taken.length;
       if (count < RECORDS_PER_TURN) continue;
       count = 0;
@@ -180,15 +182,11 @@ export class RecordRun<K, V> {
   /** Takes as many records as can be handled at once, and puts them into their lanes. */
   #takeSome(): readonly TakenRecord[] {
     const records: TakenRecord[] = [];
-    const { readers, take } = this.#parts;
-    const isWanted = (reader: PartitionReader): boolean =>
-      readers.takenCount(reader) < TAKEN_MAX &&
-      (this.#settings.orderBy === 'key' || !this.#lanes.has(partitionKey(reader)));
     while (this.#lanes.room > 0 && !this.#hasLast) {
-      const taken = take(isWanted);
+      const taken = this.#parts.take(this.#isWanted);
       if (taken === undefined) break;
       const lane = this.#laneOf(taken);
-      this.#lanes.add(lane, { ...taken, lane });
+      this.#lanes.add(lane, { taken, lane });
       records.push(taken.record);
       if (this.#held === undefined) continue;
       taken.record.isBusy = true;
@@ -199,10 +197,14 @@ export class RecordRun<K, V> {
     return records;
   }
 
+  readonly #isWanted = (reader: PartitionReader): boolean =>
+    this.#parts.readers.takenCount(reader) < TAKEN_MAX &&
+    (this.#settings.orderBy === 'key' || !this.#lanes.has(reader.key));
+
   #laneOf({ record: { reader }, bytes: { key } }: KeyedMessage<K, V>): string | undefined {
-    if (this.#settings.orderBy === 'partition') return partitionKey(reader);
+    if (this.#settings.orderBy === 'partition') return reader.key;
     // Keys with the same hash only wait for each other without need.
-    return key === null ? undefined : `${partitionKey(reader)} ${murmur2(key)}`;
+    return key === null ? undefined : `${reader.key} ${murmur2(key)}`;
   }
 
   /** Commits the offsets after these records. If that fails, the records are not handled, and can be taken again. */
@@ -231,7 +233,7 @@ export class RecordRun<K, V> {
     this.#start();
     if (this.#busy.size > 0) {
       const reason = 'a commit got no response, so the run takes no records until its current handlers have ended';
-      const partitions = [...new Set([...this.#busy.keys()].map(({ reader }) => partitionKey(reader)))];
+      const partitions = [...new Set([...this.#busy.keys()].map(({ reader }) => reader.key))];
       this.#parts.ports.logger.warn('consumer.waits_for_handlers', { partitions, reason });
     }
     for (; this.#busy.size > 0; this.#start()) await this.#parts.nextEvent();
@@ -245,10 +247,10 @@ export class RecordRun<K, V> {
   /** Starts the handlers of the records that are next in their lanes. */
   #start(): void {
     // A record that was dropped meanwhile frees its lane without a handler, whose end would wake the run.
-    if (this.#lanes.hasParked && this.#lanes.unpark(({ record }) => this.#isPaused(record))) this.#parts.wake();
+    if (this.#lanes.hasParked && this.#lanes.unpark(({ taken }) => this.#isPaused(taken.record))) this.#parts.wake();
     for (let job = this.#lanes.start(); job !== undefined; job = this.#lanes.start()) {
-      if (this.#isPaused(job.record)) this.#lanes.park(job);
-      else if (this.#mayHandle(job.record)) this.#handle(job).catch((error: unknown) => this.#fail(error));
+      if (this.#isPaused(job.taken.record)) this.#lanes.park(job);
+      else if (this.#mayHandle(job.taken.record)) this.#handle(job).catch((error: unknown) => this.#fail(error));
       else this.#lanes.ended(job.lane);
     }
     this.#parts.membership?.polled(this.#busySinceMs);
@@ -271,8 +273,8 @@ export class RecordRun<K, V> {
     return !(this.#aborter.aborted || isDropped || (reader.withheld && this.#held === undefined));
   }
 
-  async #handle(job: Job<K, V>): Promise<void> {
-    const { message, record, lane } = job;
+  async #handle({ taken, lane }: Job<K, V>): Promise<void> {
+    const { message, record } = taken;
     const { ports, readers, membership, wake, ending } = this.#parts;
     const call = ending.handlers.begin();
     // A transaction is repeated as a whole.
@@ -281,7 +283,12 @@ export class RecordRun<K, V> {
     for (let attempts = 1; this.#mayHandle(record); attempts++) {
       record.isBusy = true;
       this.#busy.set(record, ports.clock.nowMs());
-      const failure = await this.#attempt(job, call);
+      let failure: { readonly error: unknown } | undefined;
+      try {
+        await call.run(() => this.#handler(taken));
+      } catch (error) {
+        failure = { error };
+      }
       this.#busy.delete(record);
       record.isBusy = this.#held !== undefined;
       if (failure === undefined) {
@@ -294,10 +301,10 @@ export class RecordRun<K, V> {
         ports.logger.warn('consumer.handler_failed', { topic, partition, offset: Number(offset), err: failure.error });
         break;
       }
-      if (attempts > retries || job.badError !== undefined) {
+      if (attempts > retries || taken.badError !== undefined) {
         const letters = this.#held === undefined ? this.#parts.letters : undefined;
         if (letters === undefined) this.#fail(failure.error);
-        else await this.#giveUp(job, letters, { attempts, error: failure.error });
+        else await this.#giveUp(taken, letters, { attempts, error: failure.error });
         break;
       }
       const waitMs = retryWaitMs(this.#settings, attempts);
@@ -318,7 +325,7 @@ export class RecordRun<K, V> {
 
   /** Writes the dead letter, after which the record counts as processed. */
   async #giveUp(
-    { message, bytes, record }: Job<K, V>,
+    { message, bytes, record }: KeyedMessage<K, V>,
     letters: DeadLetters,
     failure: { readonly attempts: number; readonly error: unknown },
   ): Promise<void> {
@@ -337,15 +344,6 @@ export class RecordRun<K, V> {
       this.#fail(error);
     }
     record.isBusy = false;
-  }
-
-  async #attempt(job: Job<K, V>, call: HandlerCall): Promise<{ readonly error: unknown } | undefined> {
-    try {
-      await call.run(() => this.#handler(job));
-      return undefined;
-    } catch (error) {
-      return { error };
-    }
   }
 
   /** Time since which the oldest record is being handled; Infinity if there is none. */

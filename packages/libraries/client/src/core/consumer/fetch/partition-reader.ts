@@ -14,6 +14,7 @@ import {
   splitBatches,
 } from '@moldau/records';
 import { LogTruncatedError, MoldauError } from '../../base/errors.ts';
+import { partitionKey } from '../../base/partition-name.ts';
 import { AbortedRecords } from './aborted-records.ts';
 import { PassedEpochs } from './passed-epochs.ts';
 import type { StartFrom } from './start-position.ts';
@@ -61,6 +62,8 @@ export type PushVerdict = 'taken' | 'corrupt';
 export class PartitionReader {
   readonly topic: string;
   readonly partition: number;
+  /** Its `partitionKey`, for code that needs it with each record. */
+  readonly key: string;
   /** Start position, until its offset is known. */
   start: StartFrom | undefined;
   /** The leader epoch of the record before a {@link start} that is an offset; -1 if it is unknown. */
@@ -107,6 +110,7 @@ export class PartitionReader {
   ) {
     this.topic = topic;
     this.partition = partition;
+    this.key = partitionKey(this);
     this.start = options.start;
     this.#askedStart = options.start;
     this.#onUnreadable = options.onUnreadable;
