@@ -165,7 +165,7 @@ test('fetch: consumers read older records from the disk, within their credit', a
 
 test('fetch: many consumers of old records take turns on the disk, and all reach the end', async () => {
   const world = new BrokerWorld('disk budget', {
-    log: { sharedLogBytesMax: 0, tailBytesMax: 2000, checkpointBytes: 4000, checkpointMs: 50 },
+    log: { sharedLogBytesMax: 0, tailBytesMax: 2000, checkpointBytes: 4000, checkpointMs: 50, sharedReadBytesMax: 0 },
   });
   await world.open(1);
   const configs = { 'retention.ms': '-1' };
