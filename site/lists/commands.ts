@@ -1,9 +1,11 @@
-import type { Argument, Option } from 'commander';
 import type { CliCommand } from '../../packages/tools/cli/src/cli-command.ts';
 import { wordsOf } from '../../packages/tools/cli/src/declarations.ts';
 import type { CliIo } from '../../packages/tools/cli/src/io.ts';
 import { buildProgram } from '../../packages/tools/cli/src/program.ts';
 import { table } from './table.ts';
+
+type Argument = CliCommand['registeredArguments'][number];
+type Option = CliCommand['options'][number];
 
 /** Returns a section for each command, with the text of its help. */
 export function commandList(): string {

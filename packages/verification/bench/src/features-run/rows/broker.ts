@@ -1,7 +1,7 @@
 /** Work whose state in the broker grows with the input. Each floor does the same without that state. */
 
 import assert from 'node:assert/strict';
-import { type Client, string } from '@moldau/client';
+import { string } from '@moldau/client';
 import { costOf, SELF } from '../cost.ts';
 import type { Load, Row } from '../row.ts';
 import { Arrivals, fail, inLanes, perSize, times, until } from '../steps.ts';
@@ -114,7 +114,7 @@ function overlapping(waitsForAll: boolean): Load {
     return async (count) => {
       const [producers, open] = [await producersOf(count), new Arrivals()];
       const allOpen = open.of(count, async () => undefined);
-      const commit = (producer: ReturnType<Client['producer']>): Promise<void> =>
+      const commit = (producer: (typeof producers)[number]): Promise<void> =>
         producer.transaction(async (transaction) => {
           await transaction.send(topic.name, RECORD);
           open.add();
