@@ -68,13 +68,7 @@ export {
   parseJson,
   parsePlainJson,
 } from './json/parse-json.ts';
-export {
-  bigintsAsText,
-  deeplyStringifiable,
-  isStringifiable,
-  makeClassStringifiable,
-  stringifiable,
-} from './json/stringifiable.ts';
+export { bigintsAsText, deeplyStringifiable, isStringifiable, stringifiable } from './json/stringifiable.ts';
 export { classOf, kindOf, numberOrKind } from './kind-of.ts';
 export { letterTopicsOf } from './letter-topics.ts';
 export { LogThrottle } from './log-throttle.ts';

@@ -1,20 +1,12 @@
 /**
  * Lets `JSON.stringify` take results with offsets, although it throws at a bigint. Such an object gets a `toJSON` that is not
- * enumerable.
+ * enumerable. A class would be faster, but its objects would differ from literals for `deepStrictEqual`.
  */
 const TO_JSON = { value: toJSON, writable: true, configurable: true };
 
 /** Makes the bigints among the object's own fields appear in JSON as strings of digits. Returns the object. */
 export function stringifiable<T extends object>(object: T): T {
   return Object.defineProperty(object, 'toJSON', TO_JSON);
-}
-
-/**
- * Does the same for all objects of a class, which saves a slow call for each. Their `constructor` becomes `Object`, so
- * that they are printed like literals, and equal them for `deepStrictEqual`.
- */
-export function makeClassStringifiable({ prototype }: { readonly prototype: object }): void {
-  Reflect.deleteProperty(stringifiable(prototype), 'constructor');
 }
 
 /** Applies {@link stringifiable} to each object with a bigint in a tree of plain objects and arrays. Returns the tree. */

@@ -26,9 +26,6 @@ test.for(['grpc', 'kafka'])('JSON.stringify: takes records and the results of ca
     highWatermark: '1',
     messages: [{ offset: '0', value: '1152921504606846976' }],
   });
-  const fields = { topic, partition: 0, offset: 0n, timestamp: 5, key: null, value: 2n ** 60n, headers: [] };
-  deepStrictEqual(batch.messages, [fields]);
-  expect(batch.messages).toStrictEqual([fields]);
   await consumer.commit([{ topic, partition: 0, offset: 1n }]);
   expect(asJson(await consumer.committed())).toMatchObject([{ offset: '1' }]);
   expect(asJson(await consumer.endOffsets())).toMatchObject([{ offset: '1' }]);

@@ -1,4 +1,4 @@
-import { type Codec, makeClassStringifiable, stringifiable } from '@moldau/base';
+import { type Codec, stringifiable } from '@moldau/base';
 import type { BatchRecord } from '@moldau/records';
 import { MoldauError } from '../base/errors.ts';
 import type { PartitionName } from '../base/partition-name.ts';
@@ -22,27 +22,6 @@ export type FieldsReader<K, V> = (
   record: BatchRecord,
 ) => DecodedFields<K, V> | Promise<DecodedFields<K, V>>;
 
-class DecodedMessage<K, V> implements Message<K, V> {
-  readonly topic: string;
-  readonly partition: number;
-  readonly offset: bigint;
-  readonly timestamp: number;
-  readonly key: K | null;
-  readonly value: V | null;
-  readonly headers: Message['headers'];
-
-  constructor(from: PartitionName, record: BatchRecord, key: K | null, value: V | null) {
-    this.topic = from.topic;
-    this.partition = from.partition;
-    this.offset = BigInt(record.offset);
-    this.timestamp = record.timestampMs;
-    this.key = key;
-    this.value = value;
-    this.headers = record.headers;
-  }
-}
-makeClassStringifiable(DecodedMessage);
-
 /**
  * Converts a record to a message. Returns undefined if the record is skipped.
  *
@@ -57,13 +36,15 @@ export function decodeMessage<K, V>(
 ): Message<K, V> | undefined {
   if (fields instanceof MoldauError) return badMessage(onBadRecord, from, record, fields);
   const { topic, partition } = from;
-  const { key, value } = record;
+  const { key, value, headers } = record;
+  const offset = BigInt(record.offset);
+  const timestamp = record.timestampMs;
   try {
     const decodedKey = fields === undefined ? (key === null ? null : keys.decode(key)) : fields.key;
     const decodedValue = fields === undefined ? (value === null ? null : values.decode(value)) : fields.value;
     warnOfFrame(topic, 'key', key, decodedKey);
     warnOfFrame(topic, 'value', value, decodedValue);
-    return new DecodedMessage(from, record, decodedKey, decodedValue);
+    return stringifiable({ topic, partition, offset, timestamp, key: decodedKey, value: decodedValue, headers });
   } catch (cause) {
     const message = `a codec rejected the record at offset ${record.offset} of ${topic}/${partition}: ${String(cause)}`;
     return badMessage(onBadRecord, from, record, new MoldauError('BAD_RECORD', message, { topic, partition, cause }));
