@@ -1,8 +1,5 @@
 import { assert, boundedDelayMs, type Clock, type Timer, type Timers } from '@moldau/base';
 
-/** From this delay on, a timer is set a millisecond late. That costs less than to wake the process twice. */
-const PADDED_MS_MIN = 20;
-
 /**
  * Timers on Node's event loop. Each pass of the loop runs timers, then sockets and files (poll), then immediates
  * (check).
@@ -26,7 +23,7 @@ export class NodeTimers implements Timers {
       if (leftMs <= 0) run();
       else handle = setTimeout(fire, boundedDelayMs(leftMs));
     };
-    let handle = setTimeout(fire, boundedDelayMs(delayMs < PADDED_MS_MIN ? delayMs : delayMs + 1));
+    let handle = setTimeout(fire, boundedDelayMs(delayMs));
     return { cancel: () => clearTimeout(handle) };
   }
 
