@@ -137,9 +137,6 @@ importers:
       '@aws-sdk/credential-providers':
         specifier: ^3.1200.0
         version: 3.1200.0
-      '@grpc/grpc-js':
-        specifier: ^1.14.7
-        version: 1.14.7
       '@hono/zod-openapi':
         specifier: ^1.7.3
         version: 1.7.3(hono@5.0.7)(zod@4.6.7)
@@ -161,9 +158,6 @@ importers:
       '@smithy/signature-v4':
         specifier: ^5.8.0
         version: 5.8.0
-      croner:
-        specifier: ^11.2.2
-        version: 11.2.2
       csv-parse:
         specifier: ^7.0.3
         version: 7.0.3
@@ -203,9 +197,6 @@ importers:
       pg:
         specifier: ^8.23.1
         version: 8.23.1
-      pino:
-        specifier: ^10.4.0
-        version: 10.4.0
       protobufjs:
         specifier: ^8.8.1
         version: 8.8.1

@@ -34,8 +34,8 @@ find node_modules -type d -path '*/prebuilds/*' ! -name linux-x64 ! -name linux-
 for name in mqtt node-forge protobufjs; do rm -r node_modules/.pnpm/"$name"@*/node_modules/"$name"/dist; done
 for kind in esm iife umd; do rm -r node_modules/.pnpm/csv-parse@*/node_modules/csv-parse/dist/"$kind"; done
 find node_modules/.pnpm/lru-cache@* -type d \( -name browser -o -name react-native \) -prune -exec rm -r {} +
-# These packages come with their tests.
-for name in abstract-level pino; do rm -r node_modules/.pnpm/"$name"@*/node_modules/"$name"/test; done
+# This package comes with its tests.
+rm -r node_modules/.pnpm/abstract-level@*/node_modules/abstract-level/test
 find node_modules -type f -iname 'changelog.md' -delete
 # Last, so that an interrupted run starts again.
 mv pnpm-lock.yaml "$installed"

@@ -180,8 +180,8 @@ export async function buildTesting(maps: Maps, client: string): Promise<Built> {
 function buildTestingAsCommonJs(client: string): Promise<Built> {
   // A thread has the extension of the file that starts it. Node itself loads it, so the ES module serves both.
   const transform = { target: TARGET, define: { 'import.meta.filename': '__filename.replace(/cjs$/, "js")' } };
-  const options = { input: TESTING, plugins: [clientOutside('testing', client)], transform };
-  return bundle(options, { ...COMMON_JS, codeSplitting: false });
+  const options = { input: TESTING, plugins: [clientOutside('testing', client), requireOfNode], transform };
+  return bundle(options, { ...COMMON_JS, codeSplitting: false }, BUILT_IN_PROGRAMS);
 }
 
 /** Builds the streams library and its types. It imports the client from `client`. */

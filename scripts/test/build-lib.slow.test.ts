@@ -6,7 +6,7 @@ const built = await buildLib({ withMaps: false });
 test('built package: finds a dependency that package.json lacks, has too many, or has with another range', () => {
   const { hono: _, ...others } = built.dependencies;
   expect(wrongDependencies(built, built.dependencies)).toEqual([]);
-  expect(wrongDependencies(built, { ...others, other: '^1.0.0', pino: '1' })).toEqual(['hono', 'pino', 'other']);
+  expect(wrongDependencies(built, { ...others, other: '^1.0.0', yaml: '1' })).toEqual(['hono', 'yaml', 'other']);
 });
 
 test.for(['client', 'testing', 'streams', 'connect', 'connectors'])(
