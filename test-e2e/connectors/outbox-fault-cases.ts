@@ -82,16 +82,12 @@ export function outboxFaultCases(server: () => DatabaseServer): void {
     for (const broker of [4, 5]) await cluster.start(broker);
     const leaders = async () => (await admin.describeTopics(['spread']))[0]?.partitions.map(({ leaderId }) => leaderId);
     await expect.poll(leaders, { timeout: 10_000 }).toEqual([1, 4, 5]);
-    // The lock keeps the task busy with this row. An idle task would read the next ones singly, and not as one batch.
-    const writer = cleanup.adopt(new pg.Client(postgres.url), (each) => each.end());
-    await writer.connect();
-    await writer.query(`BEGIN; ${insert("('spread', 0, 'a0')")}; COMMIT; BEGIN; SELECT FROM moldau_outbox FOR UPDATE`);
-    await expect.poll(() => valuesOf(cluster, ['spread']), { timeout: 45_000 }).toEqual(['a0']);
+    await postgres.sql(insert("('spread', 0, 'a0')"));
+    await untilWaiting();
     await cluster.stop(5);
 
     // The row for partition 2 keeps the transaction open.
     await postgres.sql(insert("('spread', 0, 'a1'), ('spread', 1, 'b1'), ('spread', 2, 'c1')"));
-    await writer.query('COMMIT');
     const ofPartition = async () => {
       const all = await Promise.all(
         (await admin.listTransactions()).map((each) => admin.describeTransaction(each.transactionalId)),

@@ -39,6 +39,9 @@ export class ReplicationStream {
   #queue: Message[] = [];
   #taken = 0;
   #queuedBytes = 0;
+  /** The first messages of a transaction. They wait for its end, or the reader would make a batch of each. */
+  #arriving: Message[] = [];
+  #arrivingBytes = 0;
   #receivedLsn = 0n;
   #startedMs = 0;
   #heardMs = 0;
@@ -138,8 +141,17 @@ export class ReplicationStream {
       // A server that shuts down asks until the flushed position is its end. Without one it takes the received position.
       if (message.isReplyWanted) this.#send(statusOf({ receivedLsn: this.#receivedLsn }));
     }
-    this.#queue.push(message);
-    this.#queuedBytes += bytes.length;
+    this.#arriving.push(message);
+    this.#arrivingBytes += bytes.length;
+    const isEnd = message.type === 'commit' || message.type === 'keepalive';
+    if (isEnd || this.#queuedBytes + this.#arrivingBytes >= PAGE_BYTES_MAX) this.#offer();
+  }
+
+  #offer(): void {
+    for (const message of this.#arriving) this.#queue.push(message);
+    this.#queuedBytes += this.#arrivingBytes;
+    this.#arriving = [];
+    this.#arrivingBytes = 0;
     if (this.#queuedBytes >= PAGE_BYTES_MAX) this.#database.client.connection.stream.pause();
     this.#listener.onChange();
   }
