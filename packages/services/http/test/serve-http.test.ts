@@ -1,5 +1,6 @@
 import { once } from 'node:events';
 import { type OutgoingHttpHeaders, request } from 'node:http';
+import { connect } from 'node:net';
 import { buffer } from 'node:stream/consumers';
 import { gunzipSync, gzipSync } from 'node:zlib';
 import { MoldauError } from '@moldau/client';
@@ -37,6 +38,19 @@ describe('http server', () => {
       ['..', '%2E', 'a%2Fb', '%252F', '__proto__/'].map((name) => ask('GET', `/names/${name}`)),
     );
     expect(names.map(({ text }) => JSON.parse(text))).toEqual(['..', '.', 'a/b', '%2F', '__proto__']);
+  });
+
+  test("one address, such as a load balancer's, gets nine tenths of the connections", async () => {
+    const { server } = await serve(echo(), { connectionsMax: 1200 });
+    const isServed = async (): Promise<boolean> => {
+      const socket = connect(Number(new URL(server.url).port), '127.0.0.1').on('error', () => undefined);
+      onTestFinished(() => void socket.destroy());
+      socket.write(`GET /names/a HTTP/1.1\r\nHost: ${server.address}\r\n\r\n`);
+      return await new Promise((resolve) => socket.on('data', () => resolve(true)).on('close', () => resolve(false)));
+    };
+    let served = 0;
+    while (served < 1200 && (await isServed())) served++;
+    expect(served).toBe(1080);
   });
 
   test('all rejections have one form, and that of a bug tells nothing', async () => {

@@ -31,7 +31,7 @@ export interface ServeOptions<E extends HttpEnv = HttpEnv> extends AppOptions<E>
   readonly logger: Logger;
   /** Size of a body that is read whole, after decompression. Default 8 MiB. */
   readonly bodyBytesMax?: number | undefined;
-  /** Default 10,000, and 1,000 from one address. */
+  /** Default 10,000. */
   readonly connectionsMax?: number | undefined;
   /** Time for a body that is read whole, and for a client that neither sends nor reads. Default 60,000. */
   readonly stallMsMax?: number | undefined;
@@ -55,6 +55,8 @@ const HEADERS_MS_MAX = 10_000;
 /** Longer than load balancers keep an idle connection, so that it is not closed while they use it again. */
 const KEEP_ALIVE_MS = 65_000;
 const GRACE_MS = 10_000;
+/** One address may be that of a load balancer, so it is only kept from taking all connections. */
+const ADDRESS_SHARE_MAX = 0.9;
 
 /** Serves an app until it is closed. @throws ListenError, MoldauError INVALID_ARGUMENT */
 export async function serveHttp<E extends HttpEnv>(options: ServeOptions<E>): Promise<HttpServer> {
@@ -187,8 +189,8 @@ class NodeServer implements HttpServer {
 function listenerOf(settings: Settings, onRequest: RequestListener): HttpListener {
   const { tls, connectionsMax = CONNECTION_LIMITS.connectionsMax } = settings;
   const limits = {
-    ...CONNECTION_LIMITS,
     connectionsMax,
+    connectionsPerAddressMax: Math.ceil(connectionsMax * ADDRESS_SHARE_MAX),
     headersMsMax: HEADERS_MS_MAX,
     // A streamed body may take long. `bodyChunks` has the limits.
     requestMsMax: 0,

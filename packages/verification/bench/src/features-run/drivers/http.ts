@@ -8,17 +8,14 @@ interface Call {
   readonly method?: string;
   readonly body?: string;
   readonly headers?: Readonly<Record<string, string>>;
-  readonly localAddress?: string;
 }
 
 /** Resolves when the response begins. It uses less processor time than `fetch`. @throws unless it is a success */
 export async function begin(
   url: string,
-  { body, method = body ? 'POST' : 'GET', headers, localAddress }: Call = {},
+  { body, method = body ? 'POST' : 'GET', headers }: Call = {},
 ): Promise<IncomingMessage> {
-  const sent = request(url, { method, localAddress, headers: { 'Content-Type': 'application/json', ...headers } }).end(
-    body,
-  );
+  const sent = request(url, { method, headers: { 'Content-Type': 'application/json', ...headers } }).end(body);
   const [response] = (await once(sent, 'response')) as [IncomingMessage];
   if ((response.statusCode ?? 0) >= 300)
     assert.fail(`${method} ${url}: ${response.statusCode} ${await text(response)}`);

@@ -171,13 +171,8 @@ function following(server: ServerName, route: string, records: number): Load {
     const producer = client.producer({ key: string(), value: json() });
     return async (readers) => {
       const [{ name }, events, leave] = [await Topic.create(client), new Arrivals(), new DisposableStack()];
-      await inLanes({ count: readers, lanes: 20 }, async (reader) => {
-        // Browsers have different addresses, and the gateway takes only 1,000 connections from one.
-        const localAddress = `127.0.0.${1 + (reader % 20)}`;
-        const stream = await begin(`${url}/topics/${name}/${route}`, {
-          localAddress,
-          headers: { Accept: 'text/event-stream' },
-        });
+      await inLanes({ count: readers, lanes: 20 }, async () => {
+        const stream = await begin(`${url}/topics/${name}/${route}`, { headers: { Accept: 'text/event-stream' } });
         stream.setEncoding('latin1').on('data', (text: string) => events.add(text.split(MARK).length - 1));
         leave.defer(() => stream.destroy());
       });
