@@ -12,7 +12,7 @@ import { OPENAPI } from './app/service-definitions.ts';
 import { SharedEvents } from './app/shared-events.ts';
 import { Slots } from './app/slots.ts';
 import { consumeRoutes } from './consume/consume-routes.ts';
-import { SharedReads } from './consume/shared-reads.ts';
+import { SharedConsumers } from './consume/shared-consumers.ts';
 import { Masking, type MaskRule } from './decode/masking.ts';
 import { groupRoutes } from './groups/group-routes.ts';
 import { Members } from './groups/members.ts';
@@ -85,7 +85,7 @@ export function gatewayApp(options: GatewayAppOptions): GatewayApp {
   const tables = new SharedTables();
   const routes: readonly Route[] = [
     ...produceRoutes({ idempotency, uploads, v3Encoding: options.v3Encoding }),
-    ...consumeRoutes({ consumers, streams, events, reads: new SharedReads(consumers) }),
+    ...consumeRoutes({ consumers, streams, events, reads: new SharedConsumers(consumers) }),
     ...keyRoutes(),
     tableRoute({ tables, streams, events }),
     scanRoute(scans),

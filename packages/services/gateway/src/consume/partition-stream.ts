@@ -9,7 +9,7 @@ import type { FormatQuery } from '../decode/shapes.ts';
 import { eventId } from './event-id.ts';
 import { epochBefore, epochEnds, narrowed, type Position, truncationIn } from './position.ts';
 import { isPosition, type Reading, rangeOf, type Start } from './read-partition.ts';
-import type { Following, SharedReads } from './shared-reads.ts';
+import type { Following, SharedConsumers } from './shared-consumers.ts';
 
 /** A stream waits so long for each answer about epochs. */
 const EPOCH_MS_MAX = 5_000;
@@ -18,7 +18,7 @@ const EPOCH_MS_MAX = 5_000;
 export interface PartitionStreams {
   readonly consumers: Slots;
   readonly streams: Slots;
-  readonly reads: SharedReads;
+  readonly reads: SharedConsumers;
   readonly events: SharedEvents;
 }
 

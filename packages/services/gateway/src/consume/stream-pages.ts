@@ -18,14 +18,8 @@ export interface StreamPage {
   readonly messages: readonly Message[];
   /** The position after them. */
   readonly end: Position;
-  readonly log: Log;
-}
-
-/** Tells a partition from that of another topic with the same name. */
-export interface Log {
-  readonly topicId: string;
-  /** Of its leader at that time. */
-  readonly leaderEpoch: number;
+  /** The ids under which the consumer has read the topic, the latest first. An undelete gives it another. */
+  readonly topicIds: readonly string[];
 }
 
 /** Yields the records of a consumer of one partition. Waiting batches share a page, so readers catch up with few writes. */
@@ -33,14 +27,13 @@ export async function* streamPages(client: Client, consumer: Consumer): AsyncGen
   const { metadata } = partsOf(client);
   const batches = consumer.batches();
   let pending: Promise<IteratorResult<Batch>> | undefined;
-  let log: Log | undefined;
+  let topicIds: readonly string[] = [];
   let logEpoch: number | undefined;
   for (let next = await batches.next(); !next.done; next = await (pending ?? batches.next())) {
-    const { topic, partition, leaderEpoch = -1 } = next.value;
+    const { topic, leaderEpoch = -1 } = next.value;
     // A batch that has waited may be older than the metadata. An undeleted topic goes on with another id and epoch.
-    if (log === undefined || leaderEpoch !== logEpoch) {
-      const topicId = metadata.topic(topic)?.topicId ?? '';
-      log = { topicId, leaderEpoch: metadata.leader(topic, partition)?.leaderEpoch ?? -1 };
+    if (leaderEpoch !== logEpoch) {
+      topicIds = [...new Set([metadata.topic(topic)?.topicId ?? '', ...topicIds])];
       logEpoch = leaderEpoch;
     }
     const gathered = await gather(next.value, batches);
@@ -49,7 +42,7 @@ export async function* streamPages(client: Client, consumer: Consumer): AsyncGen
       const page = new Page(PAGE);
       at += page.add(gathered.messages.slice(at, at + PAGE.max_records));
       const offset = Number(present(page.messages.at(-1), 'the last record').offset) + 1;
-      yield { messages: page.messages, end: { offset, leaderEpoch }, log };
+      yield { messages: page.messages, end: { offset, leaderEpoch }, topicIds };
     }
   }
 }

@@ -7,7 +7,7 @@ import { Slots } from '../src/app/slots.ts';
 import { Page } from '../src/consume/page.ts';
 import { PageReads } from '../src/consume/page-reads.ts';
 import type { Reading } from '../src/consume/read-partition.ts';
-import { SharedReads } from '../src/consume/shared-reads.ts';
+import { SharedConsumers } from '../src/consume/shared-consumers.ts';
 import { RecordDecoder } from '../src/decode/record-decoder.ts';
 import { startGateway } from '../src/index.ts';
 
@@ -39,7 +39,7 @@ function callerOf(client: Client, closed = new AbortController().signal): Caller
 async function scene() {
   const log = await newTopic();
   const consumers = new Slots(10, 'reads');
-  const reads = new SharedReads(consumers);
+  const reads = new SharedConsumers(consumers);
   const usual = callerOf(cluster.client());
   const follow = ({ caller = usual, isolation = 'read-committed' as Reading['isolation'] } = {}) => {
     const left = new AbortController();
@@ -100,15 +100,17 @@ test('streams that join while records arrive get each once', async () => {
   for (const offsets of await Promise.all(streams)) expect(offsets).toEqual(numbers(0, 801));
 });
 
-test('a stream that has fallen behind notices that its topic was created again', async () => {
+test.for([0, 1])('a stream that has fallen behind notices a new topic, after %i restarts', async (restarts) => {
   const { write, renew, follow } = await scene();
   const [fast, slow] = [follow(), follow()];
   await Promise.all([fast.upTo(1), slow.upTo(1), write(1)]);
   await Promise.all([fast.upTo(21), write(20, 100_000)]);
   await renew();
   await write(30);
-  for (const { upTo } of [slow, fast])
-    await expect(upTo(30)).rejects.toMatchObject({ code: 'LOG_TRUNCATED', divergentOffset: 0n });
+  const lost = { code: 'LOG_TRUNCATED', divergentOffset: 0n };
+  await expect(fast.upTo(30)).rejects.toMatchObject(lost);
+  for (const _ of numbers(0, restarts)) await cluster.stop(1).then(() => cluster.start(1));
+  await expect(slow.upTo(30)).rejects.toMatchObject(lost);
   expect(await follow().upTo(30)).toEqual(numbers(0, 30));
 });
 

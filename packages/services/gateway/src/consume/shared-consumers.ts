@@ -13,7 +13,7 @@ import type { Slots } from '../app/slots.ts';
 import { bytesOf } from './page.ts';
 import type { Position } from './position.ts';
 import { consumerAt, type Reading } from './read-partition.ts';
-import { type Log, type StreamPage, streamPages } from './stream-pages.ts';
+import { type StreamPage, streamPages } from './stream-pages.ts';
 
 /** The queues of one consumer have the same pages, so this is not spent for each stream. */
 const QUEUE_BYTES_MAX = 1024 * 1024;
@@ -31,13 +31,13 @@ export interface Following extends Omit<Reading, 'client'> {
 interface Passed {
   readonly end: Position;
   /** Undefined before its first record. */
-  readonly log?: Log;
+  readonly topicId?: string | undefined;
 }
 
-export class SharedReads {
+export class SharedConsumers {
   readonly #consumers: Slots;
   /** The reads that wait for records, by their place. */
-  readonly #waiting = new WeakMap<Caller, Map<string, SharedRead>>();
+  readonly #waiting = new WeakMap<Caller, Map<string, SharedConsumer>>();
 
   constructor(consumers: Slots) {
     this.#consumers = consumers;
@@ -56,13 +56,13 @@ export class SharedReads {
         const page = stream.take();
         if (page !== undefined) {
           checkSameLog(following, last, page);
-          last = { end: page.end, log: page.log };
+          last = { end: page.end, topicId: page.topicIds[0] };
           yield page;
         } else if (stream.read?.hasEnded()) return;
         else {
-          const { end, log = following } = last;
-          const place = `${topic} ${log.topicId} ${partition} ${isolation} ${end.offset} ${end.leaderEpoch}`;
-          const read = waiting.get(place) ?? stream.read ?? new SharedRead(following, end, this.#consumers);
+          const { end, topicId = following.topicId } = last;
+          const place = `${topic} ${topicId} ${partition} ${isolation} ${end.offset} ${end.leaderEpoch}`;
+          const read = waiting.get(place) ?? stream.read ?? new SharedConsumer(following, end, this.#consumers);
           stream.moveTo(read);
           read.readNext(waiting, place);
           await stream.change();
@@ -78,7 +78,7 @@ export class SharedReads {
 /** The pages that one stream has yet to write. */
 class Stream {
   /** The read whose next page follows the queue. */
-  read: SharedRead | undefined;
+  read: SharedConsumer | undefined;
   #queue = new Fifo<{ readonly page: StreamPage; readonly bytes: number }>();
   #bytes = 0;
   #wake: (() => void) | undefined;
@@ -99,7 +99,7 @@ class Stream {
   }
 
   /** Drops the queue, unless the read stays the same. */
-  moveTo(read: SharedRead | undefined): void {
+  moveTo(read: SharedConsumer | undefined): void {
     if (read === this.read) return;
     this.read?.remove(this);
     this.read = read;
@@ -122,7 +122,7 @@ class Stream {
 }
 
 /** One consumer. It ends with the last of its streams. */
-class SharedRead {
+class SharedConsumer {
   readonly #streams = new Set<Stream>();
   readonly #unused = new AbortController();
   readonly #pages: AsyncIterator<StreamPage>;
@@ -158,7 +158,7 @@ class SharedRead {
   }
 
   /** Begins to read a page, unless it does so already. Meanwhile other streams find it in `waiting`. */
-  readNext(waiting: Map<string, SharedRead>, place: string): void {
+  readNext(waiting: Map<string, SharedConsumer>, place: string): void {
     if (this.#withdraw !== undefined) return;
     waiting.set(place, this);
     this.#withdraw = () => {
@@ -185,13 +185,13 @@ class SharedRead {
 }
 
 /**
- * A consumer notices that its topic was created again, but a stream may change consumers just then. An undeleted topic has
- * another id too, but the same records and a later epoch.
+ * A consumer notices that its topic was created again, but a stream may change consumers just then. So the next consumer
+ * must have read the stream's own topic.
  *
  * @throws LogTruncatedError
  */
-function checkSameLog({ topic, partition }: Following, { end, log }: Passed, next: StreamPage): void {
-  if (log === undefined || log.topicId === next.log.topicId || next.log.leaderEpoch > end.leaderEpoch) return;
-  const message = `the topic ${topic} was deleted and created again, so offset ${end.offset} means another record`;
+function checkSameLog({ topic, partition }: Following, { end, topicId }: Passed, next: StreamPage): void {
+  if (topicId === undefined || next.topicIds.includes(topicId)) return;
+  const message = `the topic ${topic} was deleted and created again, so offset ${end.offset} may mean another record`;
   throw new LogTruncatedError(message, { topic, partition, divergentOffset: 0n });
 }
