@@ -101,7 +101,10 @@ export interface LogDirectoryConfig {
    * its files would cost more than they save. Default 512 KiB.
    */
   readonly directIoBytesMin: number;
-  /** The next checkpoint starts when this many bytes were written to the journal since the last one. Default 32 MiB. */
+  /**
+   * The next checkpoint starts when this many bytes were written to the journal since the last one, or four times as many
+   * under a load that mostly bypasses the journal. Default 32 MiB.
+   */
   readonly checkpointBytes: number;
   /** Maximum time between two checkpoints when there were appends. Default 30 s. */
   readonly checkpointMs: number;

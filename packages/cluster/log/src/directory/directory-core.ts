@@ -87,6 +87,12 @@ const LAZY_FLUSH_MS = 100;
  */
 const DIRECT_CHECKPOINT_FACTOR = 8;
 
+/**
+ * Under a bulk load, the journal may take this many times `checkpointBytes`. While a checkpoint runs, all appends go to
+ * the journal. They would otherwise make the next one due at once, and every byte would be written twice.
+ */
+const BULK_CHECKPOINT_FACTOR = 4;
+
 /** Segments are recycled while this share of the disk is left for appends. */
 const RECYCLING_FREE_SHARE_MIN = 1 / 4;
 
@@ -468,6 +474,7 @@ export class DirectoryCore implements LogHost {
 
   /** Called when a checkpoint has captured the logs. Resets the counters, since it will write all appends so far. */
   checkpointStarts(): void {
+    this.#segmentWrites.checkpointStarts();
     this.#directBytesSinceCheckpoint = 0;
     this.#checkpointingMemory = this.#memorySinceCheckpoint;
     this.#memorySinceCheckpoint = 0;
@@ -506,7 +513,8 @@ export class DirectoryCore implements LogHost {
   #isCheckpointDue(): boolean {
     const { checkpointBytes, unwrittenBytesMax } = this.config;
     if (this.#directBytesSinceCheckpoint >= checkpointBytes * DIRECT_CHECKPOINT_FACTOR) return true;
-    return this.#bytesSinceCheckpoint >= checkpointBytes || this.#memorySinceCheckpoint >= unwrittenBytesMax / 4;
+    const journalBytesMax = checkpointBytes * (this.#segmentWrites.isBulk ? BULK_CHECKPOINT_FACTOR : 1);
+    return this.#bytesSinceCheckpoint >= journalBytesMax || this.#memorySinceCheckpoint >= unwrittenBytesMax / 4;
   }
 
   /**

@@ -15,6 +15,9 @@ const SEGMENTS_PER_FLUSH_MAX = 7;
  */
 const LASTING_FLUSHES_MIN = 4;
 
+/** A load is *bulk* once this much of it, and at least this share, has suited direct writes since the last checkpoint. */
+const BULK = { bytesMin: 8 * 1024 * 1024, shareMin: 0.75 } as const;
+
 /**
  * Size at which a background write to a segment takes no more appends. Writes of the journal may have to wait behind it
  * in the device.
@@ -56,10 +59,25 @@ export class SegmentWrites {
   readonly #waiting = new Set<HostedLog>();
   #running: Promise<void> | undefined;
   #largeFlushesInRow = 0;
+  /** Bytes flushed since the last checkpoint. */
+  #flushedBytes = 0;
+  /** Those among them that were written directly, or would have been if no checkpoint had run. */
+  #suitedBytes = 0;
   #nextEarlyCheckpointMs = Number.NEGATIVE_INFINITY;
 
   constructor(host: SegmentWritesHost) {
     this.#host = host;
+  }
+
+  /** See {@link BULK}. */
+  get isBulk(): boolean {
+    return this.#suitedBytes >= Math.max(BULK.bytesMin, BULK.shareMin * this.#flushedBytes);
+  }
+
+  /** Called when a checkpoint has captured the logs. */
+  checkpointStarts(): void {
+    this.#flushedBytes = 0;
+    this.#suitedBytes = 0;
   }
 
   /** Called before a flush of these logs starts. Chooses those that write their appends directly to their segments. */
@@ -67,14 +85,12 @@ export class SegmentWrites {
     const { directBytesMin } = this.#host.config;
     const due = logs.filter((log) => log.pendingBytes >= directBytesMin);
     this.#largeFlushesInRow = due.length === 0 ? 0 : this.#largeFlushesInRow + 1;
-    if (due.length === 0 || !this.#host.mayWrite()) return;
-    const isLasting = this.#largeFlushesInRow >= LASTING_FLUSHES_MIN;
+    this.#flushedBytes += pendingBytesOf(logs);
+    if (due.length === 0) return;
     if (due.length > SEGMENTS_PER_FLUSH_MAX) due.sort((left, right) => right.pendingBytes - left.pendingBytes);
-    let left = SEGMENTS_PER_FLUSH_MAX;
-    for (const log of due) {
-      const isWorthIt = isLasting || log.writer.backlogBytes === log.pendingBytes;
-      if (left > 0 && isWorthIt && log.writeDirectly()) left--;
-    }
+    this.#suitedBytes += this.#host.mayWrite()
+      ? this.#writeDirectly(due)
+      : pendingBytesOf(due.slice(0, SEGMENTS_PER_FLUSH_MAX));
   }
 
   /**
@@ -100,6 +116,21 @@ export class SegmentWrites {
     await this.#running;
   }
 
+  /** Returns the bytes that bypass the journal. */
+  #writeDirectly(due: readonly HostedLog[]): number {
+    const isLasting = this.#largeFlushesInRow >= LASTING_FLUSHES_MIN;
+    let left = SEGMENTS_PER_FLUSH_MAX;
+    let bytes = 0;
+    for (const log of due) {
+      const { pendingBytes } = log;
+      const isWorthIt = isLasting || log.writer.backlogBytes === pendingBytes;
+      if (left === 0 || !isWorthIt || !log.writeDirectly()) continue;
+      left--;
+      bytes += pendingBytes;
+    }
+    return bytes;
+  }
+
   #writeNext(): void {
     this.#running = undefined;
     const { backlogBytesMin } = this.#host.config;
@@ -121,4 +152,8 @@ export class SegmentWrites {
     this.#nextEarlyCheckpointMs = nowMs + checkpointMs / EARLY_CHECKPOINTS_MAX;
     this.#host.askForCheckpoint();
   }
+}
+
+function pendingBytesOf(logs: readonly HostedLog[]): number {
+  return logs.reduce((sum, log) => sum + log.pendingBytes, 0);
 }
