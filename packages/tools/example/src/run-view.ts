@@ -44,8 +44,7 @@ export async function runView(context: DevContext, { client, seen, file, attenti
   let unwatchedCount = 0;
   let before = { acknowledged: 0, atMs: performance.now() };
   const samples: (typeof before)[] = [];
-  while (!signal.aborted) {
-    await delay(intervalMs, undefined, { signal }).catch(() => undefined);
+  while (await delay(intervalMs, true, { signal }).catch(() => false)) {
     if (attention.isWatched || ++unwatchedCount % UNWATCHED_TURNS === 0) {
       partitions = await describe(client, partitions);
       rows = rowsIn(file) ?? rows;

@@ -5,9 +5,22 @@ import { Attention } from '../src/attention.ts';
 import { renderPlain, renderView, type ViewState } from '../src/live-view.ts';
 import { loadMarketData, parsePrices, replayOf } from '../src/market-data.ts';
 import { publishedCount } from '../src/old-formats/index.ts';
+import { runView } from '../src/run-view.ts';
 import { signalsTopology } from '../src/signals.ts';
 import { decide } from '../src/strategies.ts';
 import { ORDERS, PRICES, type PriceEvent, SIGNALS } from '../src/topics.ts';
+
+test('the view prints no rate for the moment before its stop', async () => {
+  const [stop, lines] = [new AbortController(), [] as string[]];
+  const stdout = { write: (line: string) => lines.push(line) };
+  const context = { stdout, signal: stop.signal, notices: { showIn: () => undefined }, nodes: () => [], services: [] };
+  const client = { admin: () => ({ describeTopics: async () => [], listOffsets: async () => [] }) };
+  const seen = { priceCount: 5, averages: new Map(), orders: [], orderCount: 0 };
+  const viewing = runView(context as never, { client, seen, file: '', attention: { isWatched: true } } as never);
+  stop.abort();
+  await viewing;
+  expect(lines).toEqual([]);
+});
 
 describe('market data', () => {
   test('the file has six symbols, sorted by date', async () => {
