@@ -8,6 +8,8 @@ import { trustAnchors } from '../tls/trust-anchors.ts';
 import { http } from './node-http.ts';
 
 const PORT_MAX = 65_535;
+/** The default of Node. */
+const BACKLOG_MIN = 511;
 /** How often Node looks for requests that are too slow. Its default of 30 s is longer than most limits. */
 const CHECK_INTERVAL_MS = 1_000;
 
@@ -84,7 +86,9 @@ export class HttpListener {
    * @throws the error of the operating system
    */
   async listen({ host, port }: HostAndPort, onError: (error: Error) => void): Promise<number> {
-    await once(this.#server.listen({ host, port }), 'listening');
+    // Browsers connect again all at once. The kernel drops those beyond the backlog.
+    const backlog = Math.max(this.#server.maxConnections, BACKLOG_MIN);
+    await once(this.#server.listen({ host, port, backlog }), 'listening');
     const bound = this.#server.on('error', onError).address();
     assert(typeof bound === 'object' && bound !== null, 'a TCP server has a port');
     return bound.port;

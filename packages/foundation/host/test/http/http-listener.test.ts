@@ -1,3 +1,4 @@
+import { execFileSync } from 'node:child_process';
 import { once } from 'node:events';
 import type { ServerResponse } from 'node:http';
 import { connect } from 'node:net';
@@ -21,6 +22,13 @@ describe('HTTP listener', () => {
       expect((await httpRequest(url, BOUNDS)).status).toBe(200);
     },
   );
+
+  test.runIf(process.platform === 'linux')('700 connections can wait while the server is busy', async () => {
+    const { port } = await serve((_, response) => response.end(), { connectionsMax: 1000 });
+    const program = `let left = 700;
+      for (let n = 0; n < 700; n++) net.connect(${port}, '127.0.0.1', () => --left || process.exit(console.log('all')));`;
+    expect(execFileSync(process.execPath, ['-e', program], { timeout: 20_000, encoding: 'utf8' })).toBe('all\n');
+  });
 
   test('slow headers get 408', async () => {
     const { port } = await serve((_, response) => response.end(), { headersMsMax: 10 });
