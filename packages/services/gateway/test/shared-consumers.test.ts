@@ -153,6 +153,20 @@ test.for(['partitions/0/records', 'table'])('streams of %s share the events of e
   expect(decode.mock.calls.length).toBeLessThan(formats.length / 2);
 });
 
+test('a page of several records fetches as far ahead as a large one', async () => {
+  const { topic, write } = await newTopic();
+  const client = cluster.client();
+  const opened = vi.spyOn(client, 'consumer');
+  const { signal } = new AbortController();
+  const reading = { client, topic, partition: 0, isolation: 'read-committed', signal } as const;
+  await write(1);
+  for (const max_records of [1, 8, 500]) {
+    const page = new Page({ max_records, max_bytes: 1_000_000 });
+    await new PageReads().read(page, reading, { from: 'earliest', waitMs: 0, over: signal });
+  }
+  expect(opened.mock.calls.map(([{ prefetchBytes }]) => prefetchBytes)).toEqual([65_536, 262_144, 262_144]);
+});
+
 test('a page before a known end asks for no offsets, and is right also if that end is out of date', async () => {
   const { topic, write, renew } = await newTopic();
   const client = cluster.client();

@@ -5,8 +5,8 @@ import type { Page } from './page.ts';
 import { consumerAt, isPosition, type Reading, rangeOf, type Start } from './read-partition.ts';
 
 const ENDS_MAX = 10_000;
-/** A record is taken to have this size, so that a small page does not fetch far ahead. */
-const RECORD_BYTES = 2048;
+/** A page fetches no further ahead than this for each of its records. Less would cost large records more round trips. */
+const RECORD_BYTES = 64 * 1024;
 /** Time to read records that are there. */
 const READ_MS_MAX = 20_000;
 /** A leader without records sends nothing. After this time it is asked whether the expected ones are gone. */
