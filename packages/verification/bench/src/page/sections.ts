@@ -113,7 +113,12 @@ export const SECTIONS: readonly Section[] = [
       'controller-disk-hangs-broker-killed': 'its disk hangs, and a broker is killed',
     },
   },
-  { name: 'features', runs: { '': 'features' }, quick: 'cli.start --quick' },
+  {
+    name: 'features',
+    runs: { '': 'features' },
+    quick: 'cli.start --quick',
+    omit: /kafkajs:|^(?!keys).*: (elapsed|resident)/,
+  },
   {
     name: 'search',
     runs: { '': 'search --records 5000000' },
