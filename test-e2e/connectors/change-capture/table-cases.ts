@@ -242,16 +242,17 @@ export function tableCases(server: () => DatabaseServer): void {
   });
 
   test.each([
-    ['t', `${TABLE}; ${ALL}`],
-    ['t1', PARTITIONED],
-  ])('%s is reported if it was unlogged for a moment', async (name, setup) => {
+    ['t', `${TABLE}; ${ALL}`, ONLY_T],
+    // A rewritten partition looks like a truncated one, which by default also stops the task at a later check.
+    ['t1', PARTITIONED, { ...ONLY_T, ...KEEPS_ROWS }],
+  ] as const)('%s is reported if it was unlogged for a moment', async (name, setup, config) => {
     await sql(setup);
-    await using task = await new Capture(server(), ONLY_T).streaming();
+    await using task = await new Capture(server(), config).streaming();
     await task.pause();
     await sql(`ALTER TABLE ${name} SET UNLOGGED; INSERT INTO t VALUES (1); ALTER TABLE ${name} SET LOGGED`);
     await task.warns(/"t" was rewritten.*snapshot.mode=always/);
     await task.pause();
-    await using again = new Capture(server(), { ...ONLY_T, 'snapshot.mode': 'always' }, task.offsets);
+    await using again = new Capture(server(), { ...config, 'snapshot.mode': 'always' }, task.offsets);
     await again.delivers('t r 1');
   });
 
